@@ -60,7 +60,7 @@ final class AgentServerModule {
             }
         };
         RuntimeReader reader = new RuntimeReader(cri);
-        StatsEndpoints figures = around.keep(new StatsEndpoints(
+        StatsEndpoints stats = around.keep(new StatsEndpoints(
                 new StatsEndpoints.Sources(
                         cri,
                         CgroupStatsReader.at(PodWorkersModule.CGROUPS),
@@ -72,11 +72,11 @@ final class AgentServerModule {
                         own),
                 settings.nodeName(),
                 clock));
-        figures.start();
+        stats.start();
         ReadOnlyEndpoints pages = new ReadOnlyEndpoints(
                 pods,
                 new ContainerLogsEndpoint(pods, statuses, reader, cri, clock),
-                figures,
+                stats,
                 new SystemLogsEndpoint(
                         settings.node().systemLogs(), settings.dataDir().resolve("logs"), Path.of("/var/log")),
                 new CheckpointEndpoint(

@@ -62,7 +62,7 @@ final class AgentWarmUp {
                         cri,
                         new NodeRegistration.Address(name, settings.nodeAddresses(), settings.kubeletPort(), false),
                         "none://0",
-                        new NodeRegistration.Room(
+                        new NodeRegistration.CapacitySources(
                                 settings.dataDir(), settings.node(), () -> MachineHealth.WELL, status -> {}),
                         new EventRecorder(client, "kubelet", name, executor, clock),
                         clock);

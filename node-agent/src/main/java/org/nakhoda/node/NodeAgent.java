@@ -198,9 +198,9 @@ final class NodeAgent implements AutoCloseable {
         Node node = machine.register();
         keepCertificates(
                 client,
-                new NodeCertificateManager.Kept(
+                new NodeCertificateManager.ManagedCertificate(
                         NodeCertificate.CLIENT, known, List.of(), NodeCertificateManager.Issuer.ANY, identity::changed),
-                new NodeCertificateManager.Kept(
+                new NodeCertificateManager.ManagedCertificate(
                         NodeCertificate.SERVING,
                         serving,
                         List.of(settings.nodeName(), settings.nodeAddress()),
@@ -240,7 +240,7 @@ final class NodeAgent implements AutoCloseable {
                         "memory", new Quantity(Long.toString(MachineInfo.memoryBytes()))));
     }
 
-    private void keepCertificates(KubernetesClient client, NodeCertificateManager.Kept... all) {
+    private void keepCertificates(KubernetesClient client, NodeCertificateManager.ManagedCertificate... all) {
         NodeCertificateManager keeper =
                 opened(new NodeCertificateManager(settings.nodeName(), List.of(all), new NodeCsrClient(client), clock));
         certificates = Optional.of(keeper);

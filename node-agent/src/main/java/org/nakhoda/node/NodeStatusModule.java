@@ -46,7 +46,8 @@ final class NodeStatusModule {
                 new NodeRegistration.Address(
                         settings.nodeName(), settings.nodeAddresses(), settings.kubeletPort(), !settings.worker()),
                 around.runtime().version(),
-                new NodeRegistration.Room(settings.dataDir(), settings.node(), this::health, parts.equipment::report),
+                new NodeRegistration.CapacitySources(
+                        settings.dataDir(), settings.node(), this::health, parts.equipment::report),
                 events,
                 around.clock()));
     }

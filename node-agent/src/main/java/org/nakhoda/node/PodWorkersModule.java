@@ -117,7 +117,7 @@ final class PodWorkersModule {
                 admission,
                 containers.confinement,
                 equipment,
-                new PodResizer.Means(allocations, cri, cgroups, containers.resources, events),
+                new PodResizer.Dependencies(allocations, cri, cgroups, containers.resources, events),
                 statuses,
                 clock);
         workers = new PodWorkers(shared, around.settings().node().mostPods(), executor);
@@ -127,7 +127,7 @@ final class PodWorkersModule {
         workers.makeRoom(critical, victims);
     }
 
-    private void fail(String uid, NodeResourceManager.Refusal why) {
+    private void fail(String uid, NodeResourceManager.Rejection why) {
         workers.fail(uid, why);
     }
 

@@ -131,7 +131,7 @@ final class ResourceManagersModule {
         DraManager claims = new DraManager(
                 new ClaimPreparer(drivers, api, records.resolve("claims.json"), MachineInfo.bootId()),
                 drivers,
-                new DraManager.Means(around.executor(), around.events(), around.wake(), this::inRuntime));
+                new DraManager.Dependencies(around.executor(), around.events(), around.wake(), this::inRuntime));
         AtomicBoolean looking = new AtomicBoolean();
         Runnable look = () -> {
             claims.look();

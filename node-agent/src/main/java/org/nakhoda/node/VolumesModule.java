@@ -12,8 +12,8 @@ final class VolumesModule {
     final CsiVolumes drivers;
     final VolumeManager volumes;
 
-    VolumesModule(AgentContext around, BiConsumer<String, NodeResourceManager.Refusal> fail) throws IOException {
-        drivers = new CsiVolumes(new CsiVolumes.Means(
+    VolumesModule(AgentContext around, BiConsumer<String, NodeResourceManager.Rejection> fail) throws IOException {
+        drivers = new CsiVolumes(new CsiVolumes.Dependencies(
                 around.settings().nodeName(),
                 around.settings().node().kubeletDir(),
                 around.files(),

@@ -85,9 +85,9 @@ public final class CrdNamingAdmission implements AdmissionPlugin {
     }
 
     /** The names that other kinds of the group have: built-in ones, and those that other definitions were given. */
-    private AcceptedNames.Taken others(ObjectNode definition) {
+    private AcceptedNames.UsedNames others(ObjectNode definition) {
         String group = JsonTree.text(definition, "spec", "group");
-        AcceptedNames.Taken taken = new AcceptedNames.Taken();
+        AcceptedNames.UsedNames taken = new AcceptedNames.UsedNames();
         for (ResourceType type : builtin.all()) {
             if (type.group().equals(group)) {
                 taken.resources().add(type.resource().resource());

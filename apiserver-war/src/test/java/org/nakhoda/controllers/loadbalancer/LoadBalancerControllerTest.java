@@ -11,7 +11,7 @@ import org.nakhoda.apiserver.testing.SharedApiServer;
 import org.nakhoda.apiserver.testing.TestClient;
 import org.nakhoda.apiserver.testing.TestControllerManager;
 import org.nakhoda.controllers.context.ControllerManagerConfig;
-import org.nakhoda.controllers.context.ControllerManagerConfig.Balancers;
+import org.nakhoda.controllers.context.ControllerManagerConfig.LoadBalancerConfig;
 
 class LoadBalancerControllerTest {
     private static final String NODE_ADDRESS = "192.0.2.77";
@@ -23,7 +23,7 @@ class LoadBalancerControllerTest {
     @Test
     void services_share_a_pool_and_wait_for_each_other() {
         api.post("/api/v1/namespaces", "{metadata: {name: " + namespace + "}}").expect(201);
-        Balancers pool = new Balancers(List.of(IpRange.parse("198.51.100.8/31")), Set.of());
+        LoadBalancerConfig pool = new LoadBalancerConfig(List.of(IpRange.parse("198.51.100.8/31")), Set.of());
         try (TestControllerManager controllers = new TestControllerManager(
                 new ControllerManagerConfig(Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(pool)))) {
             create("first", "");
@@ -49,7 +49,7 @@ class LoadBalancerControllerTest {
         api.post("/api/v1/namespaces", "{metadata: {name: " + namespace + "}}").expect(201);
         String node = "/api/v1/nodes/" + namespace;
         String pods = "/api/v1/namespaces/" + namespace + "/pods";
-        Balancers atNodes = new Balancers(List.of(), Set.of());
+        LoadBalancerConfig atNodes = new LoadBalancerConfig(List.of(), Set.of());
         try (TestControllerManager controllers = new TestControllerManager(new ControllerManagerConfig(
                 Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(atNodes)))) {
             api.post(

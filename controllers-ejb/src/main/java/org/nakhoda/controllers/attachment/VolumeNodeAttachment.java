@@ -25,7 +25,7 @@ record VolumeNodeAttachment(
         List<VolumeNodeAttachment.User> users,
         Optional<VolumeAttachment> attachment) {
     /** How long a node that is not ready may go on saying that it uses a volume which none of its pods needs. */
-    static final Duration PATIENCE = Duration.ofMinutes(6);
+    static final Duration TIMEOUT = Duration.ofMinutes(6);
 
     private static final String OUT_OF_SERVICE = "node.kubernetes.io/out-of-service";
 
@@ -91,7 +91,7 @@ record VolumeNodeAttachment(
         boolean ready = node.getStatus().getConditions().stream()
                 .anyMatch(condition ->
                         "Ready".equals(condition.getType()) && ConditionAccessor.TRUE.equals(condition.getStatus()));
-        return outOfService || (!ready && unneeded.compareTo(PATIENCE) >= 0);
+        return outOfService || (!ready && unneeded.compareTo(TIMEOUT) >= 0);
     }
 
     VolumeNodeAttachment with(Optional<Node> fresh) {

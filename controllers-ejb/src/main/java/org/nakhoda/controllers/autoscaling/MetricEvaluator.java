@@ -12,7 +12,7 @@ import org.nakhoda.controllers.scale.GoSelectorFormat;
 
 /** What each kind of metric makes of its reading. */
 final class MetricEvaluator {
-    private record Demand(int replicas, MetricValueStatus current) {}
+    private record MetricResult(int replicas, MetricValueStatus current) {}
 
     private MetricEvaluator() {}
 
@@ -32,7 +32,7 @@ final class MetricEvaluator {
             throws MetricUnavailableException {
         String resource = spec.getResource().getName();
         MetricTarget target = spec.getResource().getTarget();
-        Demand demand = use(resource, "", target, reading, workload);
+        MetricResult demand = use(resource, "", target, reading, workload);
         MetricStatus status = status(spec)
                 .withNewResource()
                 .withName(resource)
@@ -47,7 +47,7 @@ final class MetricEvaluator {
         String resource = spec.getContainerResource().getName();
         String container = spec.getContainerResource().getContainer();
         MetricTarget target = spec.getContainerResource().getTarget();
-        Demand demand = use(resource, container, target, reading, workload);
+        MetricResult demand = use(resource, container, target, reading, workload);
         MetricStatus status = status(spec)
                 .withNewContainerResource()
                 .withName(resource)
@@ -64,7 +64,7 @@ final class MetricEvaluator {
                 : resource + " resource";
     }
 
-    private static Demand use(
+    private static MetricResult use(
             String resource, String container, MetricTarget target, MetricReading reading, ScaleTarget workload)
             throws MetricUnavailableException {
         // that no pod is ready yet comes before what their containers lack
@@ -80,7 +80,7 @@ final class MetricEvaluator {
             throw noTarget();
         }
         PodMetricReplicaCalculator demand = PodMetricReplicaCalculator.of(workload, groups, gauge);
-        return new Demand(
+        return new MetricResult(
                 demand.replicas(),
                 new MetricValueStatusBuilder()
                         .withAverageUtilization(demand.level().utilization())
@@ -114,7 +114,7 @@ final class MetricEvaluator {
 
     private static ReplicaProposal ofObject(MetricSpec spec, MetricReading reading, ScaleTarget workload)
             throws MetricUnavailableException {
-        Demand demand = total(spec.getObject().getTarget(), reading, workload);
+        MetricResult demand = total(spec.getObject().getTarget(), reading, workload);
         MetricStatus status = status(spec)
                 .withNewObject()
                 .withDescribedObject(spec.getObject().getDescribedObject())
@@ -133,7 +133,7 @@ final class MetricEvaluator {
 
     private static ReplicaProposal ofExternal(MetricSpec spec, MetricReading reading, ScaleTarget workload)
             throws MetricUnavailableException {
-        Demand demand = total(spec.getExternal().getTarget(), reading, workload);
+        MetricResult demand = total(spec.getExternal().getTarget(), reading, workload);
         MetricStatus status = status(spec)
                 .withNewExternal()
                 .withMetric(spec.getExternal().getMetric())
@@ -147,12 +147,12 @@ final class MetricEvaluator {
         return "external metric " + metric.getName() + "(" + GoSelectorFormat.of(metric.getSelector()) + ")";
     }
 
-    private static Demand total(MetricTarget target, MetricReading reading, ScaleTarget workload)
+    private static MetricResult total(MetricTarget target, MetricReading reading, ScaleTarget workload)
             throws MetricUnavailableException {
         if (target.getAverageValue() != null) {
             ObjectMetricReplicaCalculator demand = ObjectMetricReplicaCalculator.ofAverage(
                     workload, reading.total(), MilliValue.of(target.getAverageValue()));
-            return new Demand(
+            return new MetricResult(
                     demand.replicas(),
                     new MetricValueStatusBuilder()
                             .withAverageValue(MilliValue.quantity(demand.shown()))
@@ -163,7 +163,7 @@ final class MetricEvaluator {
         }
         ObjectMetricReplicaCalculator demand =
                 ObjectMetricReplicaCalculator.ofValue(workload, reading.total(), MilliValue.of(target.getValue()));
-        return new Demand(
+        return new MetricResult(
                 demand.replicas(),
                 new MetricValueStatusBuilder()
                         .withValue(MilliValue.quantity(demand.shown()))
@@ -174,7 +174,7 @@ final class MetricEvaluator {
         return new MetricStatusBuilder().withType(spec.getType());
     }
 
-    private static ReplicaProposal proposal(Demand demand, String metric, MetricStatus status) {
+    private static ReplicaProposal proposal(MetricResult demand, String metric, MetricStatus status) {
         return new ReplicaProposal(demand.replicas, metric, status, Optional.empty());
     }
 }

@@ -18,7 +18,7 @@ public record ControllerManagerConfig(
         Optional<NodeCidrs> nodeCidrs,
         Optional<String> certificateAuthority,
         Optional<ClusterCa> signer,
-        Optional<Balancers> balancers) {
+        Optional<LoadBalancerConfig> balancers) {
     /**
      * @param cluster the addresses of all pods: a network of each family that they have
      * @param ipv4PrefixLength of each node's part
@@ -38,8 +38,8 @@ public record ControllerManagerConfig(
      * @param pool empty: the nodes' own addresses
      * @param ownPorts TCP ports of the nodes themselves, which no service may take: those of the cluster, and SSH
      */
-    public record Balancers(List<IpRange> pool, Set<Integer> ownPorts) {
-        public Balancers {
+    public record LoadBalancerConfig(List<IpRange> pool, Set<Integer> ownPorts) {
+        public LoadBalancerConfig {
             pool = List.copyOf(pool);
             ownPorts = Set.copyOf(ownPorts);
         }

@@ -118,7 +118,7 @@ public final class CronJobController implements Reconciler<ObjectName> {
                                     Duration.between(now, next.toInstant()).plus(MARGIN)))
                             .orElse(Result.done());
                 }
-            } catch (CronJobSchedule.Unfit e) {
+            } catch (CronJobSchedule.InvalidScheduleException e) {
                 events.warning(cronJob, e.reason(), e.getMessage());
             } catch (KubernetesClientException e) {
                 // what has been seen is to be written all the same, or it would be told again and again

@@ -22,12 +22,12 @@ record CronJobSchedule(Optional<ZonedDateTime> last, int missed, Optional<ZonedD
     static final int MANY = 100;
 
     /** Why a CronJob can have no due time. */
-    static final class Unfit extends Exception {
+    static final class InvalidScheduleException extends Exception {
         private static final long serialVersionUID = 1L;
 
         private final String reason;
 
-        private Unfit(String reason, String message) {
+        private InvalidScheduleException(String reason, String message) {
             super(message);
             this.reason = reason;
         }
@@ -37,14 +37,14 @@ record CronJobSchedule(Optional<ZonedDateTime> last, int missed, Optional<ZonedD
         }
     }
 
-    static CronJobSchedule of(CronJob cronJob, Instant now) throws Unfit {
+    static CronJobSchedule of(CronJob cronJob, Instant now) throws InvalidScheduleException {
         ZoneId zone = zone(cronJob);
         String schedule = cronJob.getSpec().getSchedule();
         CronTimetable times = times(schedule);
         ZonedDateTime present = now.atZone(zone);
         ZonedDateTime since = since(cronJob, now).atZone(zone);
         if (times.next(since).isEmpty()) {
-            throw new Unfit(
+            throw new InvalidScheduleException(
                     "InvalidSchedule",
                     "invalid schedule: " + schedule + " : time difference between two schedules is less than 1 second");
         }
@@ -70,23 +70,26 @@ record CronJobSchedule(Optional<ZonedDateTime> last, int missed, Optional<ZonedD
     }
 
     /** Where the CronJob's clock is. */
-    static ZoneId zone(CronJob cronJob) throws Unfit {
+    static ZoneId zone(CronJob cronJob) throws InvalidScheduleException {
         String name = cronJob.getSpec().getTimeZone();
         try {
             return name == null || name.isEmpty() ? ZoneOffset.UTC : ZoneId.of(name);
         } catch (DateTimeException e) {
-            throw new Unfit("UnknownTimeZone", "invalid timeZone: \"" + name + "\": unknown time zone " + name);
+            throw new InvalidScheduleException(
+                    "UnknownTimeZone", "invalid timeZone: \"" + name + "\": unknown time zone " + name);
         }
     }
 
-    private static CronTimetable times(String schedule) throws Unfit {
+    private static CronTimetable times(String schedule) throws InvalidScheduleException {
         if (schedule.contains("TZ=")) {
-            throw new Unfit("UnsupportedSchedule", "CRON_TZ or TZ used in schedule " + schedule + " is not supported");
+            throw new InvalidScheduleException(
+                    "UnsupportedSchedule", "CRON_TZ or TZ used in schedule " + schedule + " is not supported");
         }
         try {
             return CronTimetable.of(schedule);
         } catch (IllegalArgumentException e) {
-            throw new Unfit("UnparseableSchedule", "unparseable schedule: \"" + schedule + "\" : " + e.getMessage());
+            throw new InvalidScheduleException(
+                    "UnparseableSchedule", "unparseable schedule: \"" + schedule + "\" : " + e.getMessage());
         }
     }
 }

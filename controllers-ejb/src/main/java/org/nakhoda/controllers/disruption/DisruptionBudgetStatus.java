@@ -23,7 +23,7 @@ import org.nakhoda.controllers.pod.PodStatusAccessors;
 /** The status that a PodDisruptionBudget should have. */
 final class DisruptionBudgetStatus {
     /** After so long an evicted pod that is still there counts as one that stays. */
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private static final String ALLOWED = "DisruptionAllowed";
     private static final ConditionAccessor<Condition> CONDITIONS = new ConditionAccessor<>(
@@ -110,7 +110,7 @@ final class DisruptionBudgetStatus {
                 String since = known.get(pod.getMetadata().getName());
                 if (!OwnerReferences.isTerminating(pod)
                         && Timestamps.parse(since)
-                                .filter(at -> at.plus(PATIENCE).isAfter(now))
+                                .filter(at -> at.plus(TIMEOUT).isAfter(now))
                                 .isPresent()) {
                     result.put(pod.getMetadata().getName(), since);
                 }
@@ -137,6 +137,6 @@ final class DisruptionBudgetStatus {
         return status.getDisruptedPods().values().stream()
                 .flatMap(since -> Timestamps.parse(since).stream())
                 .min(Instant::compareTo)
-                .map(since -> Duration.between(now, since.plus(PATIENCE)));
+                .map(since -> Duration.between(now, since.plus(TIMEOUT)));
     }
 }

@@ -115,7 +115,7 @@ public final class DisruptionController implements Reconciler<ObjectName> {
             DisruptionBudgetStatus.stayed(budget, selected, now)
                     .forEach(pod -> events.warning(
                             pod, "NotDeleted", "Pod was expected by PDB " + key + " to be deleted but it wasn't"));
-        } catch (ExpectedPodCount.Unknown e) {
+        } catch (ExpectedPodCount.UnknownCountException e) {
             events.warning(
                     budget,
                     "CalculateExpectedPodCountFailed",
@@ -159,7 +159,7 @@ public final class DisruptionController implements Reconciler<ObjectName> {
         contested.put(key, uids);
     }
 
-    private int expected(PodDisruptionBudget budget, List<Pod> selected) throws ExpectedPodCount.Unknown {
+    private int expected(PodDisruptionBudget budget, List<Pod> selected) throws ExpectedPodCount.UnknownCountException {
         if (!DisruptionBudgetStatus.isShare(budget)) {
             return selected.size();
         }

@@ -29,16 +29,16 @@ final class ExpectedPodCount {
     }
 
     /** Pods of which nobody knows how many there are to be. */
-    static final class Unknown extends Exception {
+    static final class UnknownCountException extends Exception {
         private static final long serialVersionUID = 1L;
 
-        private Unknown(String message) {
+        private UnknownCountException(String message) {
             super(message);
         }
     }
 
     /** Pods without a controller are not in it. */
-    int of(List<Pod> pods) throws Unknown {
+    int of(List<Pod> pods) throws UnknownCountException {
         Map<String, Integer> byOwner = new HashMap<>();
         for (Pod pod : pods) {
             Optional<OwnerReference> owner = OwnerReferences.controllerOf(pod);
@@ -50,7 +50,7 @@ final class ExpectedPodCount {
     }
 
     /** A Deployment speaks for its ReplicaSets, which change in number while it is updated. */
-    private void wanted(Pod pod, OwnerReference owner, Map<String, Integer> byOwner) throws Unknown {
+    private void wanted(Pod pod, OwnerReference owner, Map<String, Integer> byOwner) throws UnknownCountException {
         String namespace = pod.getMetadata().getNamespace();
         Optional<Deployment> deployment = "ReplicaSet".equals(owner.getKind())
                 ? replicaSets
@@ -74,20 +74,20 @@ final class ExpectedPodCount {
                 byScale(pod, owner).path("spec").path("replicas").asInt(0));
     }
 
-    private JsonNode byScale(Pod pod, OwnerReference owner) throws Unknown {
+    private JsonNode byScale(Pod pod, OwnerReference owner) throws UnknownCountException {
         try {
             Optional<JsonNode> scale = scales.of(
                     owner.getApiVersion(), owner.getKind(), pod.getMetadata().getNamespace(), owner.getName());
             if (scale.isEmpty() && !scales.areServed(owner.getApiVersion(), owner.getKind())) {
-                throw new Unknown(scales.resource(owner.getApiVersion(), owner.getKind())
+                throw new UnknownCountException(scales.resource(owner.getApiVersion(), owner.getKind())
                         + " does not implement the scale subresource");
             }
             return scale.filter(found -> owner.getUid()
                             .equals(found.path("metadata").path("uid").asString("")))
-                    .orElseThrow(() -> new Unknown("found no controllers for pod \""
+                    .orElseThrow(() -> new UnknownCountException("found no controllers for pod \""
                             + pod.getMetadata().getName() + "\""));
         } catch (KubernetesClientException e) {
-            throw new Unknown(PodControl.reason(e));
+            throw new UnknownCountException(PodControl.reason(e));
         }
     }
 }

@@ -32,7 +32,7 @@ public final class StaleDisruptionConditionController implements Reconciler<Obje
     private static final String TARGET = "DisruptionTarget";
 
     /** After so long nobody is about to delete the pod any more. */
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final Lister<Pod> pods;
     private final KubernetesClient client;
@@ -75,7 +75,7 @@ public final class StaleDisruptionConditionController implements Reconciler<Obje
             return Result.done();
         }
         Instant now = clock.instant();
-        Instant due = since.get().plus(PATIENCE);
+        Instant due = since.get().plus(TIMEOUT);
         if (due.isAfter(now)) {
             return Result.after(Duration.between(now, due));
         }

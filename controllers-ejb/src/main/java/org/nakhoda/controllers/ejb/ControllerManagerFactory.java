@@ -16,7 +16,7 @@ import org.nakhoda.config.settings.Settings;
 import org.nakhoda.controllers.ControllerManager;
 import org.nakhoda.controllers.context.ClusterCa;
 import org.nakhoda.controllers.context.ControllerManagerConfig;
-import org.nakhoda.controllers.context.ControllerManagerConfig.Balancers;
+import org.nakhoda.controllers.context.ControllerManagerConfig.LoadBalancerConfig;
 import org.nakhoda.controllers.context.ControllerManagerConfig.NodeCidrs;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,9 +55,9 @@ public final class ControllerManagerFactory {
                 context.embeddedComponentsDisabled());
     }
 
-    private static Optional<Balancers> balancers(Settings settings) {
+    private static Optional<LoadBalancerConfig> balancers(Settings settings) {
         return settings.balancerAddresses()
-                .map(pool -> new Balancers(
+                .map(pool -> new LoadBalancerConfig(
                         pool,
                         Set.copyOf(List.of(
                                 SSH_PORT,

@@ -13,7 +13,7 @@ sealed interface GarbageCollectionPlan {
     record Keep() implements GarbageCollectionPlan {}
 
     /** It has an owner that lives; others are gone or wait for it, and are to be forgotten. */
-    record Forget(List<Owner> owners) implements GarbageCollectionPlan {}
+    record RemoveOwners(List<Owner> owners) implements GarbageCollectionPlan {}
 
     /** It has no owner that lives. */
     record Delete(Propagation propagation) implements GarbageCollectionPlan {}
@@ -46,7 +46,7 @@ sealed interface GarbageCollectionPlan {
             return new Keep();
         }
         if (alive) {
-            return new Forget(List.copyOf(lost));
+            return new RemoveOwners(List.copyOf(lost));
         }
         if (awaited && hasDependents) {
             return new Delete(Propagation.FOREGROUND);

@@ -119,7 +119,7 @@ public final class GarbageCollector implements Reconciler<String>, AutoCloseable
         List<Node> dependents = graph.dependentsOf(node.uid());
         GarbageCollectionPlan disposal =
                 GarbageCollectionPlan.of(object, owner -> state(object, owner), !dependents.isEmpty());
-        if (disposal instanceof GarbageCollectionPlan.Forget forget) {
+        if (disposal instanceof GarbageCollectionPlan.RemoveOwners forget) {
             changeOwners(node.path(), object, owner -> !forget.owners().contains(owner));
         } else if (disposal instanceof GarbageCollectionPlan.Delete delete) {
             if (delete.propagation() == UidPreconditionDelete.Propagation.FOREGROUND

@@ -32,12 +32,12 @@ record FinishedPodCounter(
         IndexSet completedIndexes,
         IndexFailures indexFailures,
         List<Pod> release,
-        Later later) {
+        DeferredCounts later) {
     /** So many pods are written down at a time, which keeps the status small and lets other Jobs have their turn. */
     static final int ROOM = 500;
 
     /** What becomes of the pods that have not ended. */
-    enum Unended {
+    enum ActivePodHandling {
         /** They go on. */
         KEPT,
         /** Nobody waits for them: the Job is deleted, or has what it wanted. */
@@ -47,13 +47,13 @@ record FinishedPodCounter(
     }
 
     /** Pods that are to be written down another time. */
-    record Later(int succeeded, int failed, int others) {}
+    record DeferredCounts(int succeeded, int failed, int others) {}
 
     /**
      * @param pods all of the Job, whether they run, end or have ended
      * @param released uids of pods whose finalizer has been removed though the cache may not show it yet
      */
-    static FinishedPodCounter of(Job job, List<Pod> pods, Set<String> released, Unended unended) {
+    static FinishedPodCounter of(Job job, List<Pod> pods, Set<String> released, ActivePodHandling unended) {
         JobStatus status = JobAccessors.status(job);
         List<Pod> tracked = pods.stream()
                 .filter(JobAccessors::isTracked)
@@ -80,26 +80,26 @@ record FinishedPodCounter(
         IndexFailures failures =
                 IndexFailures.of(job, pods, tracked, completed, IndexSet.parse(status.getFailedIndexes(), indexes));
         List<Pod> release = new ArrayList<>();
-        int[] later = new int[End.values().length];
+        int[] later = new int[PodOutcome.values().length];
         int newIndexes = 0;
         for (Pod pod : tracked) {
             String uid = pod.getMetadata().getUid();
             boolean written = succeededUids.contains(uid) || failedUids.contains(uid);
-            End end = written ? End.NONE : end(job, pod, unended);
-            if (unended == Unended.KEPT && !hasEnded(job, pod)) {
+            PodOutcome end = written ? PodOutcome.NONE : end(job, pod, unended);
+            if (unended == ActivePodHandling.KEPT && !hasEnded(job, pod)) {
                 continue;
             }
             boolean full = newIndexes + succeededUids.size() + failedUids.size() >= ROOM;
-            if (!written && (full || unended == Unended.KEPT && failures.needs(pod))) {
+            if (!written && (full || unended == ActivePodHandling.KEPT && failures.needs(pod))) {
                 later[end.ordinal()]++;
                 continue;
             }
             release.add(pod);
-            if (end == End.FAILED) {
+            if (end == PodOutcome.FAILED) {
                 failedUids.add(uid);
-            } else if (end == End.SUCCEEDED && !indexed) {
+            } else if (end == PodOutcome.SUCCEEDED && !indexed) {
                 succeededUids.add(uid);
-            } else if (end == End.SUCCEEDED
+            } else if (end == PodOutcome.SUCCEEDED
                     && !before.contains(JobAccessors.index(pod).orElse(-1))) {
                 newIndexes++;
             }
@@ -112,11 +112,14 @@ record FinishedPodCounter(
                 completed,
                 failures,
                 release,
-                new Later(later[End.SUCCEEDED.ordinal()], later[End.FAILED.ordinal()], later[End.NONE.ordinal()]));
+                new DeferredCounts(
+                        later[PodOutcome.SUCCEEDED.ordinal()],
+                        later[PodOutcome.FAILED.ordinal()],
+                        later[PodOutcome.NONE.ordinal()]));
     }
 
     /** As what a pod is counted. */
-    private enum End {
+    private enum PodOutcome {
         SUCCEEDED,
         FAILED,
         NONE
@@ -127,15 +130,15 @@ record FinishedPodCounter(
     }
 
     /** Pods of indexes that the Job has no more are neither. */
-    private static End end(Job job, Pod pod, Unended unended) {
+    private static PodOutcome end(Job job, Pod pod, ActivePodHandling unended) {
         if (JobAccessors.isIndexed(job) && JobAccessors.validIndex(job, pod).isEmpty()) {
-            return End.NONE;
+            return PodOutcome.NONE;
         }
         if (JobAccessors.hasSucceeded(pod)) {
-            return End.SUCCEEDED;
+            return PodOutcome.SUCCEEDED;
         }
-        boolean failed = JobAccessors.hasFailed(job, pod) || unended == Unended.FAILED;
-        return failed && !PodFailurePolicyMatcher.isIgnored(job, pod) ? End.FAILED : End.NONE;
+        boolean failed = JobAccessors.hasFailed(job, pod) || unended == ActivePodHandling.FAILED;
+        return failed && !PodFailurePolicyMatcher.isIgnored(job, pod) ? PodOutcome.FAILED : PodOutcome.NONE;
     }
 
     /** @return how many were removed */

@@ -31,7 +31,7 @@ record JobCompletion(boolean complete, String reason, String message) {
      *
      * @param pods all of the Job
      */
-    static Optional<JobCompletion> of(Job job, List<Pod> pods, FinishedPodCounter tally, Instant now) {
+    static Optional<JobCompletion> of(Job job, List<Pod> pods, FinishedPodCounter counters, Instant now) {
         for (JobCondition condition : JobAccessors.conditions(job)) {
             if (ConditionAccessor.TRUE.equals(condition.getStatus())
                     && (condition.getType().equals("SuccessCriteriaMet")
@@ -46,7 +46,7 @@ record JobCompletion(boolean complete, String reason, String message) {
         if (byPolicy.isPresent()) {
             return byPolicy;
         }
-        if (tally.totalFailed() > JobAccessors.backoffLimit(job) || hasRestartedTooOften(job, pods)) {
+        if (counters.totalFailed() > JobAccessors.backoffLimit(job) || hasRestartedTooOften(job, pods)) {
             return Optional.of(
                     new JobCompletion(false, "BackoffLimitExceeded", "Job has reached the specified backoff limit"));
         }
@@ -54,29 +54,29 @@ record JobCompletion(boolean complete, String reason, String message) {
             return Optional.of(
                     new JobCompletion(false, "DeadlineExceeded", "Job was active longer than specified deadline"));
         }
-        return byIndexes(job, tally)
-                .or(() -> SuccessPolicyMatcher.met(job, tally.completedIndexes()))
-                .or(() -> byCompletions(job, pods, tally));
+        return byIndexes(job, counters)
+                .or(() -> SuccessPolicyMatcher.met(job, counters.completedIndexes()))
+                .or(() -> byCompletions(job, pods, counters));
     }
 
     /**
      * A Job that has what it wants is done, even while it is suspended; but no Job ends that has not begun, unless it wants
      * nothing.
      */
-    private static Optional<JobCompletion> byCompletions(Job job, List<Pod> pods, FinishedPodCounter tally) {
+    private static Optional<JobCompletion> byCompletions(Job job, List<Pod> pods, FinishedPodCounter counters) {
         Integer completions = job.getSpec().getCompletions();
         if (JobAccessors.status(job).getStartTime() == null && (completions == null || completions > 0)) {
             return Optional.empty();
         }
-        boolean enough = completions == null ? tally.totalSucceeded() > 0 : tally.totalSucceeded() >= completions;
+        boolean enough = completions == null ? counters.totalSucceeded() > 0 : counters.totalSucceeded() >= completions;
         return enough && pods.stream().noneMatch(PodStatusAccessors::isActive)
                 ? Optional.of(
                         new JobCompletion(true, "CompletionsReached", "Reached expected number of succeeded pods"))
                 : Optional.empty();
     }
 
-    private static Optional<JobCompletion> byIndexes(Job job, FinishedPodCounter tally) {
-        int failed = tally.failedIndexes().size();
+    private static Optional<JobCompletion> byIndexes(Job job, FinishedPodCounter counters) {
+        int failed = counters.failedIndexes().size();
         if (!IndexFailures.areCounted(job) || failed == 0) {
             return Optional.empty();
         }
@@ -87,7 +87,7 @@ record JobCompletion(boolean complete, String reason, String message) {
                     "MaxFailedIndexesExceeded",
                     "Job has exceeded the specified maximal number of failed indexes"));
         }
-        return failed + tally.completedIndexes().size() >= job.getSpec().getCompletions()
+        return failed + counters.completedIndexes().size() >= job.getSpec().getCompletions()
                 ? Optional.of(new JobCompletion(false, "FailedIndexes", "Job has failed indexes"))
                 : Optional.empty();
     }

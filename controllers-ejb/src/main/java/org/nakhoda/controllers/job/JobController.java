@@ -44,11 +44,11 @@ public final class JobController implements Reconciler<ObjectName> {
     private static final String ACCOUNT = "job-controller";
 
     /** How many pods of a Job run or will run, how many of these are ready, and how many are asked to go. */
-    private record Census(int active, int ready, int terminating) {
-        static Census of(List<Pod> active, int terminating) {
+    private record PodCounts(int active, int ready, int terminating) {
+        static PodCounts of(List<Pod> active, int terminating) {
             int ready =
                     (int) active.stream().filter(PodStatusAccessors::isReady).count();
-            return new Census(active.size(), ready, terminating);
+            return new PodCounts(active.size(), ready, terminating);
         }
     }
 
@@ -183,29 +183,33 @@ public final class JobController implements Reconciler<ObjectName> {
         int terminating = (int) all.stream()
                 .filter(pod -> OwnerReferences.isTerminating(pod) && !PodStatusAccessors.isFinished(pod))
                 .count();
-        FinishedPodCounter tally = FinishedPodCounter.of(job, all, released, FinishedPodCounter.Unended.KEPT);
-        Optional<JobCompletion> end = JobCompletion.of(job, all, tally, now);
+        FinishedPodCounter counters =
+                FinishedPodCounter.of(job, all, released, FinishedPodCounter.ActivePodHandling.KEPT);
+        Optional<JobCompletion> end = JobCompletion.of(job, all, counters, now);
         if (end.isPresent()) {
             writes.delete(key, active, pod -> podControl.delete(job, pod));
             FinishedPodCounter last = FinishedPodCounter.of(
                     job,
                     all,
                     released,
-                    end.get().complete() ? FinishedPodCounter.Unended.LET_GO : FinishedPodCounter.Unended.FAILED);
-            count(key, job, last, new Census(0, 0, terminating + active.size()), end);
+                    end.get().complete()
+                            ? FinishedPodCounter.ActivePodHandling.LET_GO
+                            : FinishedPodCounter.ActivePodHandling.FAILED);
+            count(key, job, last, new PodCounts(0, 0, terminating + active.size()), end);
             return Result.done();
         }
         if (OwnerReferences.isTerminating(job)) {
-            FinishedPodCounter last = FinishedPodCounter.of(job, all, released, FinishedPodCounter.Unended.LET_GO);
-            count(key, job, last, Census.of(active, terminating), end);
+            FinishedPodCounter last =
+                    FinishedPodCounter.of(job, all, released, FinishedPodCounter.ActivePodHandling.LET_GO);
+            count(key, job, last, PodCounts.of(active, terminating), end);
             return untilDeadline(job, now);
         }
-        JobPlan plan = JobPlan.of(job, all, tally, setbacks.pause(job, all, now), now);
+        JobPlan plan = JobPlan.of(job, all, counters, setbacks.pause(job, all, now), now);
         List<KubernetesClientException> refusals = new ArrayList<>();
-        Census census = carryOut(key, job, active, terminating, tally, plan, refusals);
+        PodCounts podCounts = carryOut(key, job, active, terminating, counters, plan, refusals);
         Job told = suspended(job);
         // where no pod may be made for now, those that have ended count all the same
-        count(key, told, tally, census, end);
+        count(key, told, counters, podCounts, end);
         if (!refusals.isEmpty()) {
             throw refusals.get(0);
         }
@@ -219,12 +223,12 @@ public final class JobController implements Reconciler<ObjectName> {
                 .orElse(Result.done());
     }
 
-    private Census carryOut(
+    private PodCounts carryOut(
             ObjectName key,
             Job job,
             List<Pod> active,
             int terminating,
-            FinishedPodCounter tally,
+            FinishedPodCounter counters,
             JobPlan plan,
             List<KubernetesClientException> refusals) {
         if (!plan.delete().isEmpty()) {
@@ -236,10 +240,10 @@ public final class JobController implements Reconciler<ObjectName> {
             List<Pod> left = active.stream()
                     .filter(pod -> !gone.contains(pod.getMetadata().getUid()))
                     .toList();
-            return Census.of(left, terminating + plan.delete().size());
+            return PodCounts.of(left, terminating + plan.delete().size());
         }
         if (plan.create() == 0) {
-            return Census.of(active, terminating);
+            return PodCounts.of(active, terminating);
         }
         List<Pod> more = new ArrayList<>(active);
         try {
@@ -251,24 +255,26 @@ public final class JobController implements Reconciler<ObjectName> {
                         return plan.indexes().isEmpty()
                                 ? tracked
                                 : JobPodFactory.indexed(
-                                        job, tracked, plan.indexes().get(i), tally.indexFailures());
+                                        job, tracked, plan.indexes().get(i), counters.indexFailures());
                     })));
         } catch (KubernetesClientException e) {
             refusals.add(e);
         }
-        return Census.of(more, terminating);
+        return PodCounts.of(more, terminating);
     }
 
     /** Writes down who has ended, lets them go, and makes them numbers; and the Job's end when all are counted. */
-    private void count(ObjectName key, Job job, FinishedPodCounter tally, Census census, Optional<JobCompletion> end) {
-        Job noted = writeStatus(key, job, status(job, tally, census, end, false));
-        release(tally.release());
-        FinishedPodCounter counted = FinishedPodCounter.of(noted, List.of(), released, FinishedPodCounter.Unended.KEPT);
-        boolean over = end.isPresent() && tally.isWhole() && census.active() + census.terminating() == 0;
+    private void count(
+            ObjectName key, Job job, FinishedPodCounter counters, PodCounts podCounts, Optional<JobCompletion> end) {
+        Job noted = writeStatus(key, job, status(job, counters, podCounts, end, false));
+        release(counters.release());
+        FinishedPodCounter counted =
+                FinishedPodCounter.of(noted, List.of(), released, FinishedPodCounter.ActivePodHandling.KEPT);
+        boolean over = end.isPresent() && counters.isWhole() && podCounts.active() + podCounts.terminating() == 0;
         if (over
-                || !counted.uncountedSucceeded().equals(tally.uncountedSucceeded())
-                || !counted.uncountedFailed().equals(tally.uncountedFailed())) {
-            Job last = writeStatus(key, noted, status(noted, counted, census, end, over));
+                || !counted.uncountedSucceeded().equals(counters.uncountedSucceeded())
+                || !counted.uncountedFailed().equals(counters.uncountedFailed())) {
+            Job last = writeStatus(key, noted, status(noted, counted, podCounts, end, over));
             if (over) {
                 tell(last, end.get());
             }
@@ -289,7 +295,7 @@ public final class JobController implements Reconciler<ObjectName> {
     }
 
     private JobStatus status(
-            Job job, FinishedPodCounter tally, Census census, Optional<JobCompletion> end, boolean over) {
+            Job job, FinishedPodCounter counters, PodCounts podCounts, Optional<JobCompletion> end, boolean over) {
         Instant now = clock.instant();
         JobStatus former = JobAccessors.status(job);
         List<JobCondition> conditions = former.getConditions();
@@ -301,21 +307,21 @@ public final class JobController implements Reconciler<ObjectName> {
             }
         }
         JobStatusBuilder status = new JobStatusBuilder(former)
-                .withActive(census.active())
-                .withReady(census.ready())
-                .withTerminating(census.terminating())
-                .withSucceeded(tally.succeeded())
-                .withFailed(tally.failed())
+                .withActive(podCounts.active())
+                .withReady(podCounts.ready())
+                .withTerminating(podCounts.terminating())
+                .withSucceeded(counters.succeeded())
+                .withFailed(counters.failed())
                 .withConditions(conditions)
                 .withNewUncountedTerminatedPods()
-                .withSucceeded(List.copyOf(tally.uncountedSucceeded()))
-                .withFailed(List.copyOf(tally.uncountedFailed()))
+                .withSucceeded(List.copyOf(counters.uncountedSucceeded()))
+                .withFailed(List.copyOf(counters.uncountedFailed()))
                 .endUncountedTerminatedPods();
         if (JobAccessors.isIndexed(job)) {
-            String indexes = tally.completedIndexes().toString();
+            String indexes = counters.completedIndexes().toString();
             status.withCompletedIndexes(indexes.isEmpty() ? null : indexes);
             if (IndexFailures.areCounted(job)) {
-                status.withFailedIndexes(tally.failedIndexes().toString());
+                status.withFailedIndexes(counters.failedIndexes().toString());
             }
         }
         if (over && end.get().complete()) {

@@ -24,12 +24,12 @@ final class JobFailureBackoff {
     static final Backoff PAUSES = new Backoff(Duration.ofSeconds(10), Duration.ofMinutes(10));
 
     /** @param failures when each pod failed, by uid; none before the last success */
-    private record Past(String job, Map<String, Instant> failures, Instant success) {
-        static Past of(Job job) {
-            return new Past(job.getMetadata().getUid(), Map.of(), Instant.MIN);
+    private record FailureHistory(String job, Map<String, Instant> failures, Instant success) {
+        static FailureHistory of(Job job) {
+            return new FailureHistory(job.getMetadata().getUid(), Map.of(), Instant.MIN);
         }
 
-        Past with(Job owner, List<Pod> pods) {
+        FailureHistory with(Job owner, List<Pod> pods) {
             Instant latest = pods.stream()
                     .filter(PodStatusAccessors::isSucceeded)
                     .map(PodFinishTime::of)
@@ -43,7 +43,7 @@ final class JobFailureBackoff {
                     .filter(pod -> JobAccessors.hasFailed(owner, pod))
                     .forEach(pod -> all.put(pod.getMetadata().getUid(), PodFinishTime.of(pod)));
             all.values().removeIf(end -> !end.isAfter(latest));
-            return new Past(job, Map.copyOf(all), latest);
+            return new FailureHistory(job, Map.copyOf(all), latest);
         }
 
         Duration pause(Instant now) {
@@ -58,13 +58,13 @@ final class JobFailureBackoff {
         }
     }
 
-    private final Map<ObjectName, Past> pasts = new ConcurrentHashMap<>();
+    private final Map<ObjectName, FailureHistory> pasts = new ConcurrentHashMap<>();
 
     /** @param pods all of the Job that are there */
     Duration pause(Job job, List<Pod> pods, Instant now) {
-        Past past = pasts.compute(ObjectName.of(job), (name, known) -> {
+        FailureHistory past = pasts.compute(ObjectName.of(job), (name, known) -> {
             boolean same = known != null && known.job.equals(job.getMetadata().getUid());
-            return (same ? known : Past.of(job)).with(job, pods);
+            return (same ? known : FailureHistory.of(job)).with(job, pods);
         });
         return past.pause(now);
     }

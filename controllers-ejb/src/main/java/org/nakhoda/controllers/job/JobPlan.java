@@ -40,12 +40,12 @@ record JobPlan(int create, List<Integer> indexes, List<Pod> delete, Optional<Dur
      * @param pods all of the Job
      * @param pause how long the Job has to wait after its last failures; of no effect where each index waits by itself
      */
-    static JobPlan of(Job job, List<Pod> pods, FinishedPodCounter tally, Duration pause, Instant now) {
+    static JobPlan of(Job job, List<Pod> pods, FinishedPodCounter counters, Duration pause, Instant now) {
         List<Pod> active = pods.stream().filter(PodStatusAccessors::isActive).toList();
         if (JobAccessors.isSuspended(job)) {
             return delete(active);
         }
-        int wanted = wanted(job, active.size(), tally);
+        int wanted = wanted(job, active.size(), counters);
         List<Pod> surplus = surplus(job, active, wanted);
         if (!surplus.isEmpty()) {
             return delete(surplus.subList(0, Math.min(surplus.size(), BURST)));
@@ -70,18 +70,18 @@ record JobPlan(int create, List<Integer> indexes, List<Pod> delete, Optional<Dur
         Set<Integer> taken = new HashSet<>();
         active.forEach(pod -> JobAccessors.index(pod).ifPresent(taken::add));
         ending.forEach(pod -> JobAccessors.index(pod).ifPresent(taken::add));
-        List<Integer> next = freeIndexes(job.getSpec().getCompletions(), taken, tally, missing);
-        return eachByItself ? ready(next, tally.indexFailures(), now) : create(next);
+        List<Integer> next = freeIndexes(job.getSpec().getCompletions(), taken, counters, missing);
+        return eachByItself ? ready(next, counters.indexFailures(), now) : create(next);
     }
 
-    private static int wanted(Job job, int active, FinishedPodCounter tally) {
+    private static int wanted(Job job, int active, FinishedPodCounter counters) {
         Integer completions = job.getSpec().getCompletions();
         int parallelism = JobAccessors.parallelism(job);
         if (completions == null) {
             // the first that ends well tells that the work is done: the others finish, nobody is added
-            return tally.totalSucceeded() > 0 ? active : parallelism;
+            return counters.totalSucceeded() > 0 ? active : parallelism;
         }
-        return Math.min(parallelism, Math.max(0, completions - tally.totalSucceeded()));
+        return Math.min(parallelism, Math.max(0, completions - counters.totalSucceeded()));
     }
 
     private static List<Pod> surplus(Job job, List<Pod> active, int wanted) {
@@ -102,11 +102,12 @@ record JobPlan(int create, List<Integer> indexes, List<Pod> delete, Optional<Dur
         return surplus;
     }
 
-    private static List<Integer> freeIndexes(int completions, Set<Integer> taken, FinishedPodCounter tally, int count) {
+    private static List<Integer> freeIndexes(
+            int completions, Set<Integer> taken, FinishedPodCounter counters, int count) {
         List<Integer> free = new ArrayList<>();
         for (int index = 0; index < completions && free.size() < count; index++) {
-            if (!tally.completedIndexes().contains(index)
-                    && !tally.failedIndexes().contains(index)
+            if (!counters.completedIndexes().contains(index)
+                    && !counters.failedIndexes().contains(index)
                     && !taken.contains(index)) {
                 free.add(index);
             }

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.api.net.IpRange;
 import org.nakhoda.api.net.IpRange.Family;
-import org.nakhoda.controllers.context.ControllerManagerConfig.Balancers;
+import org.nakhoda.controllers.context.ControllerManagerConfig.LoadBalancerConfig;
 
 /**
  * Which addresses a service gets. Of nodes: each that is ready and has the service's ports free; with externalTrafficPolicy
@@ -31,9 +31,9 @@ final class LoadBalancerAddressPlan {
     /** The port at which nodes exchange their pods' packets. */
     private static final String VXLAN = "UDP 4790";
 
-    private final Balancers balancers;
+    private final LoadBalancerConfig balancers;
 
-    LoadBalancerAddressPlan(Balancers balancers) {
+    LoadBalancerAddressPlan(LoadBalancerConfig balancers) {
         this.balancers = balancers;
     }
 

@@ -25,7 +25,7 @@ import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.client.write.MergePatch;
 import org.nakhoda.controllers.context.ControllerContext;
-import org.nakhoda.controllers.context.ControllerManagerConfig.Balancers;
+import org.nakhoda.controllers.context.ControllerManagerConfig.LoadBalancerConfig;
 
 /**
  * Writes the addresses of LoadBalancer services into their status. One worker, which remembers what it has given, so that a
@@ -69,7 +69,7 @@ public final class LoadBalancerController implements Reconciler<ObjectName> {
         this.portsInUse = portsInUse;
     }
 
-    public static ControllerRunner<ObjectName> runner(ControllerContext context, Balancers balancers) {
+    public static ControllerRunner<ObjectName> runner(ControllerContext context, LoadBalancerConfig balancers) {
         Informer<Service> services = context.informers().of(Service.class);
         Informer<Node> nodes = context.informers().of(Node.class);
         Informer<EndpointSlice> slices = context.informers().of(EndpointSlice.class);

@@ -22,7 +22,7 @@ import org.nakhoda.controllers.pod.TimedPodEviction;
  * matter: a pod may have come later.
  */
 public final class TaintEvictionController implements Reconciler<ObjectName> {
-    private static final TimedPodEviction.Words WORDS = new TimedPodEviction.Words(
+    private static final TimedPodEviction.Messages WORDS = new TimedPodEviction.Messages(
             "TaintManagerEviction", "DeletionByTaintManager", "Taint manager: deleting due to NoExecute taint");
 
     private final Lister<Pod> pods;

@@ -20,17 +20,17 @@ import org.nakhoda.client.write.UidPreconditionDelete;
  */
 public final class TimedPodEviction {
     /** What pods are told. */
-    public record Words(String event, String disruption, String message) {}
+    public record Messages(String event, String disruption, String message) {}
 
-    private record Wait(String uid, Instant since) {}
+    private record PendingEviction(String uid, Instant since) {}
 
-    private final Map<ObjectName, Wait> waiting = new ConcurrentHashMap<>();
-    private final Words words;
+    private final Map<ObjectName, PendingEviction> waiting = new ConcurrentHashMap<>();
+    private final Messages words;
     private final KubernetesClient client;
     private final EventRecorder events;
     private final InstantSource clock;
 
-    public TimedPodEviction(Words words, KubernetesClient client, EventRecorder events, InstantSource clock) {
+    public TimedPodEviction(Messages words, KubernetesClient client, EventRecorder events, InstantSource clock) {
         this.words = words;
         this.client = client;
         this.events = events;
@@ -60,9 +60,9 @@ public final class TimedPodEviction {
         ObjectName key = ObjectName.of(pod);
         Instant now = clock.instant();
         String uid = pod.getMetadata().getUid();
-        Wait wait = Optional.ofNullable(waiting.get(key))
+        PendingEviction wait = Optional.ofNullable(waiting.get(key))
                 .filter(before -> before.uid.equals(uid))
-                .orElseGet(() -> new Wait(uid, now));
+                .orElseGet(() -> new PendingEviction(uid, now));
         waiting.put(key, wait);
         Instant time = end.apply(wait.since);
         if (time.isAfter(now)) {

@@ -26,7 +26,7 @@ import org.nakhoda.controllers.pod.TimedPodEviction;
 public final class DeviceTaintController implements Reconciler<ObjectName> {
     private static final String ACCOUNT = "device-taint-eviction-controller";
     private static final String BY_POOL = "devicePool";
-    private static final TimedPodEviction.Words WORDS = new TimedPodEviction.Words(
+    private static final TimedPodEviction.Messages WORDS = new TimedPodEviction.Messages(
             "DeviceTaintManagerEviction",
             "DeletionByDeviceTaintManager",
             "Device Taint manager: deleting due to NoExecute taint");

@@ -22,12 +22,12 @@ enum LegacyTokenAge {
     static final String INVALID_SINCE = "kubernetes.io/legacy-token-invalid-since";
 
     private static final String LAST_USED = "kubernetes.io/legacy-token-last-used";
-    private static final Period PATIENCE = Period.ofDays(365);
+    private static final Period TIMEOUT = Period.ofDays(365);
 
     static LegacyTokenAge of(Secret secret, Instant now) {
-        LocalDate limit = LocalDate.ofInstant(now, ZoneOffset.UTC).minus(PATIENCE);
+        LocalDate limit = LocalDate.ofInstant(now, ZoneOffset.UTC).minus(TIMEOUT);
         boolean old = Timestamps.parse(secret.getMetadata().getCreationTimestamp())
-                .filter(created -> created.isBefore(now.minus(PATIENCE)))
+                .filter(created -> created.isBefore(now.minus(TIMEOUT)))
                 .isPresent();
         Map<String, String> labels = secret.getMetadata().getLabels() == null
                 ? Map.of()
@@ -49,7 +49,7 @@ enum LegacyTokenAge {
     static boolean isTracked(String since, Instant now) {
         return date(since)
                 .filter(day -> !now.isBefore(
-                        day.plusDays(1).atStartOfDay(ZoneOffset.UTC).toInstant().plus(PATIENCE)))
+                        day.plusDays(1).atStartOfDay(ZoneOffset.UTC).toInstant().plus(TIMEOUT)))
                 .isPresent();
     }
 

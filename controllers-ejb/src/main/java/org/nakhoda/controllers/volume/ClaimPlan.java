@@ -37,7 +37,7 @@ record ClaimPlan(
         if (VolumeAnnotations.has(claim, VolumeAnnotations.BIND_COMPLETED)) {
             return named
                     ? ofBound(claim, name)
-                    : new ClaimStep.Lose(
+                    : new ClaimStep.MarkLost(
                             LOST, "Bound claim has lost reference to PersistentVolume. Data on the volume is lost!");
         }
         return named ? ofNamed(claim, name) : ofOpen(claim);
@@ -52,11 +52,12 @@ record ClaimPlan(
     private ClaimStep ofBound(PersistentVolumeClaim claim, String name) {
         Optional<PersistentVolume> volume = volume(name);
         if (volume.isEmpty()) {
-            return new ClaimStep.Lose(LOST, "Bound claim has lost its PersistentVolume. Data on the volume is lost!");
+            return new ClaimStep.MarkLost(
+                    LOST, "Bound claim has lost its PersistentVolume. Data on the volume is lost!");
         }
         return volume.get().getSpec().getClaimRef() == null || VolumeMatcher.isReservedFor(volume.get(), claim)
                 ? new ClaimStep.Bind(volume.get())
-                : new ClaimStep.Lose(
+                : new ClaimStep.MarkLost(
                         "ClaimMisbound", "Two claims are bound to the same volume, this one is bound incorrectly");
     }
 
@@ -93,7 +94,8 @@ record ClaimPlan(
         if (StorageClasses.isOpen(claim)) {
             Optional<StorageClass> usual = StorageClasses.defaultOf(classes);
             if (usual.isPresent()) {
-                return new ClaimStep.TakeClass(usual.get().getMetadata().getName());
+                return new ClaimStep.AssignDefaultClass(
+                        usual.get().getMetadata().getName());
             }
         }
         if (className.isEmpty()) {
@@ -123,14 +125,14 @@ record ClaimPlan(
                             + storageClass.getMetadata().getName() + " has no dynamic provisioner");
         }
         if (!DirectoryProvisioner.PROVISIONER.equals(provisioner)) {
-            return new ClaimStep.Ask(provisioner);
+            return new ClaimStep.RequestExternalProvisioning(provisioner);
         }
         Optional<String> refusal = DirectoryProvisioner.refusal(claim, storageClass);
         if (refusal.isPresent()) {
             return Wait.inVain(NOT_MADE, refusal.get());
         }
         return selected.isPresent()
-                ? new ClaimStep.Make(DirectoryProvisioner.volume(claim, storageClass, selected.get()))
+                ? new ClaimStep.Provision(DirectoryProvisioner.volume(claim, storageClass, selected.get()))
                 : new ClaimStep.Unselect();
     }
 }

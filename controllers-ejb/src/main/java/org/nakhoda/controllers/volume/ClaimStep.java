@@ -9,19 +9,19 @@ sealed interface ClaimStep {
     record Bind(PersistentVolume volume) implements ClaimStep {}
 
     /** Its volume is gone or another claim's, and it gets no other one. */
-    record Lose(String reason, String message) implements ClaimStep {}
+    record MarkLost(String reason, String message) implements ClaimStep {}
 
     /** It named no class and is of the default one from now on. */
-    record TakeClass(String name) implements ClaimStep {}
+    record AssignDefaultClass(String name) implements ClaimStep {}
 
     /** A volume that is made here, for this claim alone. */
-    record Make(PersistentVolume volume) implements ClaimStep {}
+    record Provision(PersistentVolume volume) implements ClaimStep {}
 
     /** The node that was chosen for it is gone: the scheduler chooses anew. */
     record Unselect() implements ClaimStep {}
 
     /** Tell a provisioner outside of this process that it is its turn. */
-    record Ask(String provisioner) implements ClaimStep {}
+    record RequestExternalProvisioning(String provisioner) implements ClaimStep {}
 
     /** Only a change elsewhere can help. */
     record Wait(EventRecorder.Type type, String reason, String message) implements ClaimStep {

@@ -24,16 +24,16 @@ import org.nakhoda.client.pod.ResourceQuantities;
  */
 sealed interface ExpansionPlan {
     ExpansionPlan NONE = new None();
-    ExpansionPlan LEAVE = new Leave();
+    ExpansionPlan LEAVE = new AwaitExternalResizer();
 
     /** The claim has what it asks for, or no volume that could grow. */
     record None() implements ExpansionPlan {}
 
     /** Whoever made the volume lets it grow, and has not begun. */
-    record Leave() implements ExpansionPlan {}
+    record AwaitExternalResizer() implements ExpansionPlan {}
 
     /** @param size what the volume has when this is done */
-    record Grow(Quantity size) implements ExpansionPlan {}
+    record Expand(Quantity size) implements ExpansionPlan {}
 
     String STORAGE = "storage";
     String IN_PROGRESS = "ControllerResizeInProgress";
@@ -70,7 +70,7 @@ sealed interface ExpansionPlan {
                 ? orEmpty(status.getAllocatedResources()).get(STORAGE)
                 : null;
         Quantity requested = claim.getSpec().getResources().getRequests().get(STORAGE);
-        return new Grow(larger(
+        return new Expand(larger(
                 begun == null ? requested : begun,
                 volume.getSpec().getCapacity().get(STORAGE)));
     }

@@ -119,15 +119,15 @@ public final class PersistentVolumeClaimController implements Reconciler<ObjectN
         ClaimStep step = new ClaimPlan(candidates(claim), classes.all(), selected(claim), unplaced(key)).next(claim);
         if (step instanceof ClaimStep.Bind bind) {
             binding.complete(claim, bind.volume());
-        } else if (step instanceof ClaimStep.Lose lose) {
+        } else if (step instanceof ClaimStep.MarkLost lose) {
             lose(claim, lose);
-        } else if (step instanceof ClaimStep.TakeClass take) {
+        } else if (step instanceof ClaimStep.AssignDefaultClass take) {
             binding.setClass(claim, take.name());
-        } else if (step instanceof ClaimStep.Make make) {
+        } else if (step instanceof ClaimStep.Provision make) {
             make(claim, make.volume());
         } else if (step instanceof ClaimStep.Unselect) {
             binding.unselect(claim);
-        } else if (step instanceof ClaimStep.Ask ask) {
+        } else if (step instanceof ClaimStep.RequestExternalProvisioning ask) {
             PersistentVolumeClaim asked = binding.ask(claim, ask.provisioner());
             events.normal(
                     claim,
@@ -144,7 +144,7 @@ public final class PersistentVolumeClaimController implements Reconciler<ObjectN
     }
 
     /** Told once. Should its volume's object come back, the claim is bound to it again. */
-    private void lose(PersistentVolumeClaim claim, ClaimStep.Lose lose) {
+    private void lose(PersistentVolumeClaim claim, ClaimStep.MarkLost lose) {
         if (claim.getStatus() == null || !"Lost".equals(claim.getStatus().getPhase())) {
             writePhase(claim, "Lost");
             events.warning(claim, lose.reason(), lose.message());

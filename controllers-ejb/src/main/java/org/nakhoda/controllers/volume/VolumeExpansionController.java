@@ -66,9 +66,9 @@ public final class VolumeExpansionController implements Reconciler<ObjectName> {
             return Result.done();
         }
         ExpansionPlan expansion = ExpansionPlan.of(claim.get(), volume);
-        if (expansion instanceof ExpansionPlan.Grow grow) {
+        if (expansion instanceof ExpansionPlan.Expand grow) {
             grow(claim.get(), volume, grow.size());
-        } else if (expansion instanceof ExpansionPlan.Leave) {
+        } else if (expansion instanceof ExpansionPlan.AwaitExternalResizer) {
             events.normal(claim.get(), "ExternalExpanding", "waiting for an external controller to expand this PVC");
         }
         return Result.done();

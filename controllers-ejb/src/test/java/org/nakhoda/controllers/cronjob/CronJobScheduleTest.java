@@ -30,7 +30,7 @@ class CronJobScheduleTest {
     }
 
     @Test
-    void ofAllMissedTimesOnlyTheLastIsServed() throws CronJobSchedule.Unfit {
+    void ofAllMissedTimesOnlyTheLastIsServed() throws CronJobSchedule.InvalidScheduleException {
         CronJobSchedule due = CronJobSchedule.of(cronJob("0 * * * *", null, null, null), NOON);
 
         assertThat(due.last()).map(ZonedDateTime::toInstant).contains(Instant.parse("2026-11-22T12:00:00Z"));
@@ -39,7 +39,7 @@ class CronJobScheduleTest {
     }
 
     @Test
-    void whatIsServedOrTooLateIsNotDue() throws CronJobSchedule.Unfit {
+    void whatIsServedOrTooLateIsNotDue() throws CronJobSchedule.InvalidScheduleException {
         assertThat(CronJobSchedule.of(cronJob("0 * * * *", null, null, "2026-11-22T12:00:00Z"), NOON)
                         .last())
                 .isEmpty();
@@ -49,14 +49,14 @@ class CronJobScheduleTest {
     }
 
     @Test
-    void aHugeDeadlineIsNeverMissed() throws CronJobSchedule.Unfit {
+    void aHugeDeadlineIsNeverMissed() throws CronJobSchedule.InvalidScheduleException {
         assertThat(CronJobSchedule.of(cronJob("0 * * * *", null, Long.MAX_VALUE, null), NOON)
                         .last())
                 .isPresent();
     }
 
     @Test
-    void schedulesFollowTheirZone() throws CronJobSchedule.Unfit {
+    void schedulesFollowTheirZone() throws CronJobSchedule.InvalidScheduleException {
         assertThat(CronJobSchedule.of(cronJob("0 13 * * *", "Europe/Berlin", null, null), NOON)
                         .last())
                 .map(ZonedDateTime::toInstant)
@@ -64,7 +64,7 @@ class CronJobScheduleTest {
     }
 
     @Test
-    void anHourThatClocksLeaveOutHasNoRunAndOneThatTheyRepeatHasTwo() throws CronJobSchedule.Unfit {
+    void anHourThatClocksLeaveOutHasNoRunAndOneThatTheyRepeatHasTwo() throws CronJobSchedule.InvalidScheduleException {
         CronJob nightly =
                 new CronJobBuilder(cronJob("30 2 * * *", "Europe/Berlin", null, "2026-03-28T01:30:00Z")).build();
         assertThat(CronJobSchedule.of(nightly, Instant.parse("2026-03-29T12:00:00Z"))
@@ -79,7 +79,7 @@ class CronJobScheduleTest {
     }
 
     @Test
-    void afterDaysWithoutAControllerOneRunIsMadeUpFor() throws CronJobSchedule.Unfit {
+    void afterDaysWithoutAControllerOneRunIsMadeUpFor() throws CronJobSchedule.InvalidScheduleException {
         CronJobSchedule due = CronJobSchedule.of(cronJob("*/10 * * * *", null, null, "2026-11-18T12:00:00Z"), NOON);
 
         assertThat(due.last()).map(ZonedDateTime::toInstant).contains(Instant.parse("2026-11-22T12:00:00Z"));
@@ -89,10 +89,10 @@ class CronJobScheduleTest {
     @Test
     void whatCannotBeFollowedIsNamed() {
         assertThatThrownBy(() -> CronJobSchedule.of(cronJob("0 * * * *", "Atlantis/Harbour", null, null), NOON))
-                .isInstanceOfSatisfying(
-                        CronJobSchedule.Unfit.class, e -> assertThat(e.reason()).isEqualTo("UnknownTimeZone"));
+                .isInstanceOfSatisfying(CronJobSchedule.InvalidScheduleException.class, e -> assertThat(e.reason())
+                        .isEqualTo("UnknownTimeZone"));
         assertThatThrownBy(() -> CronJobSchedule.of(cronJob("TZ=UTC 0 * * * *", null, null, null), NOON))
-                .isInstanceOfSatisfying(
-                        CronJobSchedule.Unfit.class, e -> assertThat(e.reason()).isEqualTo("UnsupportedSchedule"));
+                .isInstanceOfSatisfying(CronJobSchedule.InvalidScheduleException.class, e -> assertThat(e.reason())
+                        .isEqualTo("UnsupportedSchedule"));
     }
 }

@@ -115,7 +115,7 @@ class OwnerGraphTest {
         assertThat(disposal(pod, Map.of("a", OwnerState.ALIVE, "b", OwnerState.ALIVE), false))
                 .isEqualTo(new GarbageCollectionPlan.Keep());
         assertThat(disposal(pod, Map.of("a", OwnerState.ALIVE, "b", OwnerState.ABSENT), false))
-                .isEqualTo(new GarbageCollectionPlan.Forget(List.of(owner("b", true))));
+                .isEqualTo(new GarbageCollectionPlan.RemoveOwners(List.of(owner("b", true))));
         assertThat(disposal(pod, Map.of("a", OwnerState.ABSENT, "b", OwnerState.ABSENT), false))
                 .isEqualTo(new GarbageCollectionPlan.Delete(Propagation.BACKGROUND));
     }

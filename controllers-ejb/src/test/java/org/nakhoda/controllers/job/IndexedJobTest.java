@@ -24,8 +24,8 @@ class IndexedJobTest {
         Pod done = withIndex(tracked("a", "Succeeded"), 1);
         Pod running = withIndex(tracked("b", "Running"), 0);
         Pod twin = withIndex(tracked("c", "Pending"), 0);
-        FinishedPodCounter tally =
-                FinishedPodCounter.of(job, List.of(done, running, twin), Set.of(), FinishedPodCounter.Unended.KEPT);
+        FinishedPodCounter tally = FinishedPodCounter.of(
+                job, List.of(done, running, twin), Set.of(), FinishedPodCounter.ActivePodHandling.KEPT);
 
         assertThat(tally.completedIndexes()).hasToString("1");
         JobPlan cleaning = JobPlan.of(job, List.of(running, twin, done), tally, Duration.ZERO, NOON);
@@ -71,7 +71,8 @@ class IndexedJobTest {
         Pod done = withIndex(tracked("c", "Succeeded"), 2);
         List<Pod> pods = List.of(once, twice, done);
 
-        FinishedPodCounter tally = FinishedPodCounter.of(job, pods, Set.of(), FinishedPodCounter.Unended.KEPT);
+        FinishedPodCounter tally =
+                FinishedPodCounter.of(job, pods, Set.of(), FinishedPodCounter.ActivePodHandling.KEPT);
         assertThat(tally.failedIndexes()).hasToString("1");
         assertThat(tally.release())
                 .as("the first one alone knows of its index's failure")
@@ -85,7 +86,7 @@ class IndexedJobTest {
 
         Pod again = failedBefore(withIndex(tracked("d", "Succeeded"), 0), 1);
         FinishedPodCounter all = FinishedPodCounter.of(
-                job, List.of(once, twice, done, again), Set.of(), FinishedPodCounter.Unended.KEPT);
+                job, List.of(once, twice, done, again), Set.of(), FinishedPodCounter.ActivePodHandling.KEPT);
         assertThat(all.release()).hasSize(4);
         assertThat(JobCompletion.of(job, List.of(), all, NOON).orElseThrow().reason())
                 .isEqualTo("FailedIndexes");
@@ -114,7 +115,7 @@ class IndexedJobTest {
                 .endStatus()
                 .build();
         FinishedPodCounter tally =
-                FinishedPodCounter.of(job, List.of(evicted), Set.of(), FinishedPodCounter.Unended.KEPT);
+                FinishedPodCounter.of(job, List.of(evicted), Set.of(), FinishedPodCounter.ActivePodHandling.KEPT);
 
         assertThat(tally.failedIndexes()).hasToString("");
         assertThat(tally.indexFailures().annotations(0))
@@ -134,7 +135,8 @@ class IndexedJobTest {
         Pod going = PodFixtures.terminating(withIndex(tracked("b", "Running"), 1));
         List<Pod> pods = List.of(running, going);
 
-        FinishedPodCounter tally = FinishedPodCounter.of(patient, pods, Set.of(), FinishedPodCounter.Unended.KEPT);
+        FinishedPodCounter tally =
+                FinishedPodCounter.of(patient, pods, Set.of(), FinishedPodCounter.ActivePodHandling.KEPT);
         assertThat(JobPlan.of(patient, pods, tally, Duration.ZERO, NOON).indexes())
                 .containsExactly(2);
     }
@@ -151,7 +153,8 @@ class IndexedJobTest {
         Pod busy = withIndex(tracked("b", "Running"), 2);
         List<Pod> pods = List.of(beyond, busy);
 
-        FinishedPodCounter tally = FinishedPodCounter.of(shrunk, pods, Set.of(), FinishedPodCounter.Unended.KEPT);
+        FinishedPodCounter tally =
+                FinishedPodCounter.of(shrunk, pods, Set.of(), FinishedPodCounter.ActivePodHandling.KEPT);
         assertThat(tally.totalFailed()).isZero();
         assertThat(tally.release()).containsExactly(beyond);
         assertThat(tally.succeeded()).isEqualTo(1);
@@ -164,7 +167,10 @@ class IndexedJobTest {
     void tooManyFailedIndexesEndTheJobAtOnce() {
         Job job = eachIndexLimited(0, 0);
         FinishedPodCounter tally = FinishedPodCounter.of(
-                job, List.of(withIndex(tracked("a", "Failed"), 0)), Set.of(), FinishedPodCounter.Unended.KEPT);
+                job,
+                List.of(withIndex(tracked("a", "Failed"), 0)),
+                Set.of(),
+                FinishedPodCounter.ActivePodHandling.KEPT);
 
         assertThat(JobCompletion.of(job, List.of(tracked("b", "Running")), tally, NOON)
                         .orElseThrow()
@@ -191,13 +197,15 @@ class IndexedJobTest {
         assertThat(JobCompletion.of(
                         job,
                         List.of(),
-                        FinishedPodCounter.of(job, List.of(leader, other), Set.of(), FinishedPodCounter.Unended.KEPT),
+                        FinishedPodCounter.of(
+                                job, List.of(leader, other), Set.of(), FinishedPodCounter.ActivePodHandling.KEPT),
                         NOON))
                 .isEmpty();
         assertThat(JobCompletion.of(
                         job,
                         List.of(),
-                        FinishedPodCounter.of(job, List.of(leader, second), Set.of(), FinishedPodCounter.Unended.KEPT),
+                        FinishedPodCounter.of(
+                                job, List.of(leader, second), Set.of(), FinishedPodCounter.ActivePodHandling.KEPT),
                         NOON))
                 .contains(new JobCompletion(true, "SuccessPolicy", "Matched rules at index 0"));
     }
@@ -207,10 +215,11 @@ class IndexedJobTest {
         Job job = indexed(3, 3);
         List<Pod> pods = List.of(withIndex(tracked("a", "Succeeded"), 0), withIndex(tracked("b", "Running"), 1));
 
-        FinishedPodCounter enough = FinishedPodCounter.of(job, pods, Set.of(), FinishedPodCounter.Unended.LET_GO);
+        FinishedPodCounter enough =
+                FinishedPodCounter.of(job, pods, Set.of(), FinishedPodCounter.ActivePodHandling.LET_GO);
         assertThat(enough.totalFailed()).isZero();
         assertThat(enough.release()).hasSize(2);
-        assertThat(FinishedPodCounter.of(job, pods, Set.of(), FinishedPodCounter.Unended.FAILED)
+        assertThat(FinishedPodCounter.of(job, pods, Set.of(), FinishedPodCounter.ActivePodHandling.FAILED)
                         .totalFailed())
                 .isEqualTo(1);
     }
@@ -232,7 +241,7 @@ class IndexedJobTest {
         assertThat(JobCompletion.of(
                                 job,
                                 pods,
-                                FinishedPodCounter.of(job, pods, Set.of(), FinishedPodCounter.Unended.KEPT),
+                                FinishedPodCounter.of(job, pods, Set.of(), FinishedPodCounter.ActivePodHandling.KEPT),
                                 NOON)
                         .orElseThrow()
                         .reason())

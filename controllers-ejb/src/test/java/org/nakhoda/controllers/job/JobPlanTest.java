@@ -25,25 +25,28 @@ class JobPlanTest {
         Pod ended = tracked("a", "Succeeded");
 
         FinishedPodCounter written =
-                FinishedPodCounter.of(job, List.of(ended), Set.of(), FinishedPodCounter.Unended.KEPT);
+                FinishedPodCounter.of(job, List.of(ended), Set.of(), FinishedPodCounter.ActivePodHandling.KEPT);
         assertThat(written.uncountedSucceeded()).containsExactly("uid-a");
         assertThat(written.succeeded()).isZero();
         assertThat(written.totalSucceeded()).isEqualTo(1);
 
         Job afterFirstWrite = counted(job, written);
-        FinishedPodCounter again =
-                FinishedPodCounter.of(afterFirstWrite, List.of(ended), Set.of(), FinishedPodCounter.Unended.KEPT);
+        FinishedPodCounter again = FinishedPodCounter.of(
+                afterFirstWrite, List.of(ended), Set.of(), FinishedPodCounter.ActivePodHandling.KEPT);
         assertThat(again.totalSucceeded()).isEqualTo(1);
         assertThat(again.release()).hasSize(1);
 
         FinishedPodCounter afterRelease = FinishedPodCounter.of(
-                afterFirstWrite, List.of(ended), Set.of("uid-a"), FinishedPodCounter.Unended.KEPT);
+                afterFirstWrite, List.of(ended), Set.of("uid-a"), FinishedPodCounter.ActivePodHandling.KEPT);
         assertThat(afterRelease.succeeded()).isEqualTo(1);
         assertThat(afterRelease.uncountedSucceeded()).isEmpty();
 
         Job afterSecondWrite = counted(afterFirstWrite, afterRelease);
         assertThat(FinishedPodCounter.of(
-                                afterSecondWrite, List.of(ended), Set.of("uid-a"), FinishedPodCounter.Unended.KEPT)
+                                afterSecondWrite,
+                                List.of(ended),
+                                Set.of("uid-a"),
+                                FinishedPodCounter.ActivePodHandling.KEPT)
                         .totalSucceeded())
                 .isEqualTo(1);
     }
@@ -51,7 +54,7 @@ class JobPlanTest {
     @Test
     void aPodThatIsAskedToGoCountsAsFailedUnlessOnlyEndedOnesAreReplaced() {
         Pod going = PodFixtures.terminating(tracked("a", "Running"));
-        assertThat(FinishedPodCounter.of(job(1, 1), List.of(going), Set.of(), FinishedPodCounter.Unended.KEPT)
+        assertThat(FinishedPodCounter.of(job(1, 1), List.of(going), Set.of(), FinishedPodCounter.ActivePodHandling.KEPT)
                         .totalFailed())
                 .isEqualTo(1);
 
@@ -60,7 +63,7 @@ class JobPlanTest {
                 .withPodReplacementPolicy("Failed")
                 .endSpec()
                 .build();
-        assertThat(FinishedPodCounter.of(patient, List.of(going), Set.of(), FinishedPodCounter.Unended.KEPT)
+        assertThat(FinishedPodCounter.of(patient, List.of(going), Set.of(), FinishedPodCounter.ActivePodHandling.KEPT)
                         .totalFailed())
                 .isZero();
     }
@@ -68,12 +71,13 @@ class JobPlanTest {
     @Test
     void asManyPodsRunAsAreNeededAndNoMoreThanAllowed() {
         Job job = job(5, 3);
-        FinishedPodCounter tally = FinishedPodCounter.of(job, List.of(), Set.of(), FinishedPodCounter.Unended.KEPT);
+        FinishedPodCounter tally =
+                FinishedPodCounter.of(job, List.of(), Set.of(), FinishedPodCounter.ActivePodHandling.KEPT);
         assertThat(JobPlan.of(job, List.of(), tally, Duration.ZERO, NOON).create())
                 .isEqualTo(3);
 
         job.getStatus().setSucceeded(4);
-        tally = FinishedPodCounter.of(job, List.of(), Set.of(), FinishedPodCounter.Unended.KEPT);
+        tally = FinishedPodCounter.of(job, List.of(), Set.of(), FinishedPodCounter.ActivePodHandling.KEPT);
         assertThat(JobPlan.of(job, List.of(), tally, Duration.ZERO, NOON).create())
                 .isEqualTo(1);
     }
@@ -82,7 +86,8 @@ class JobPlanTest {
     void aWorkQueueIsNotRefilledOnceAPodHasEndedWell() {
         Job job = job(null, 3);
         job.getStatus().setSucceeded(1);
-        FinishedPodCounter tally = FinishedPodCounter.of(job, List.of(), Set.of(), FinishedPodCounter.Unended.KEPT);
+        FinishedPodCounter tally =
+                FinishedPodCounter.of(job, List.of(), Set.of(), FinishedPodCounter.ActivePodHandling.KEPT);
         Pod running = tracked("a", "Running");
 
         JobPlan plan = JobPlan.of(job, List.of(running), tally, Duration.ZERO, NOON);
@@ -99,7 +104,8 @@ class JobPlanTest {
         Pod first = endedAt(tracked("a", "Failed"), NOON.minusSeconds(60));
         Pod second = endedAt(tracked("b", "Failed"), NOON.minusSeconds(5));
         List<Pod> failed = List.of(first, second);
-        FinishedPodCounter tally = FinishedPodCounter.of(job, failed, Set.of(), FinishedPodCounter.Unended.KEPT);
+        FinishedPodCounter tally =
+                FinishedPodCounter.of(job, failed, Set.of(), FinishedPodCounter.ActivePodHandling.KEPT);
         JobFailureBackoff setbacks = new JobFailureBackoff();
 
         JobPlan waiting = JobPlan.of(job, failed, tally, setbacks.pause(job, failed, NOON), NOON);
@@ -139,7 +145,7 @@ class JobPlanTest {
         assertThat(JobCompletion.of(
                         job,
                         List.of(),
-                        FinishedPodCounter.of(job, failed, Set.of(), FinishedPodCounter.Unended.KEPT),
+                        FinishedPodCounter.of(job, failed, Set.of(), FinishedPodCounter.ActivePodHandling.KEPT),
                         NOON))
                 .isEmpty();
 
@@ -147,7 +153,7 @@ class JobPlanTest {
         JobCompletion end = JobCompletion.of(
                         job,
                         List.of(),
-                        FinishedPodCounter.of(job, more, Set.of(), FinishedPodCounter.Unended.KEPT),
+                        FinishedPodCounter.of(job, more, Set.of(), FinishedPodCounter.ActivePodHandling.KEPT),
                         NOON)
                 .orElseThrow();
         assertThat(end.complete()).isFalse();
@@ -161,7 +167,8 @@ class JobPlanTest {
                 .withActiveDeadlineSeconds(60L)
                 .endSpec()
                 .build();
-        FinishedPodCounter tally = FinishedPodCounter.of(job, List.of(), Set.of(), FinishedPodCounter.Unended.KEPT);
+        FinishedPodCounter tally =
+                FinishedPodCounter.of(job, List.of(), Set.of(), FinishedPodCounter.ActivePodHandling.KEPT);
 
         assertThat(JobCompletion.of(job, List.of(), tally, NOON.plusSeconds(59)))
                 .isEmpty();
@@ -178,7 +185,8 @@ class JobPlanTest {
                 .withActiveDeadlineSeconds(Long.MAX_VALUE)
                 .endSpec()
                 .build();
-        FinishedPodCounter tally = FinishedPodCounter.of(job, List.of(), Set.of(), FinishedPodCounter.Unended.KEPT);
+        FinishedPodCounter tally =
+                FinishedPodCounter.of(job, List.of(), Set.of(), FinishedPodCounter.ActivePodHandling.KEPT);
 
         assertThat(JobCompletion.of(job, List.of(), tally, NOON.plusSeconds(60)))
                 .isEmpty();
@@ -201,7 +209,7 @@ class JobPlanTest {
         assertThat(JobCompletion.of(
                         job,
                         List.of(),
-                        FinishedPodCounter.of(job, List.of(), Set.of(), FinishedPodCounter.Unended.KEPT),
+                        FinishedPodCounter.of(job, List.of(), Set.of(), FinishedPodCounter.ActivePodHandling.KEPT),
                         NOON))
                 .contains(new JobCompletion(false, "DeadlineExceeded", "too late"));
     }
@@ -217,7 +225,7 @@ class JobPlanTest {
         Job job = job(3, 1);
 
         FinishedPodCounter tally =
-                FinishedPodCounter.of(job, List.of(old, young), Set.of(), FinishedPodCounter.Unended.KEPT);
+                FinishedPodCounter.of(job, List.of(old, young), Set.of(), FinishedPodCounter.ActivePodHandling.KEPT);
         assertThat(JobPlan.of(job, List.of(old, young), tally, Duration.ZERO, NOON)
                         .delete())
                 .containsExactly(young);
@@ -232,7 +240,8 @@ class JobPlanTest {
         assertThat(JobPlan.of(
                                 job,
                                 List.of(running),
-                                FinishedPodCounter.of(job, List.of(running), Set.of(), FinishedPodCounter.Unended.KEPT),
+                                FinishedPodCounter.of(
+                                        job, List.of(running), Set.of(), FinishedPodCounter.ActivePodHandling.KEPT),
                                 Duration.ZERO,
                                 NOON)
                         .delete())
@@ -284,14 +293,15 @@ class JobPlanTest {
         JobCompletion end = JobCompletion.of(
                         strict,
                         List.of(fatal),
-                        FinishedPodCounter.of(strict, List.of(fatal), Set.of(), FinishedPodCounter.Unended.KEPT),
+                        FinishedPodCounter.of(
+                                strict, List.of(fatal), Set.of(), FinishedPodCounter.ActivePodHandling.KEPT),
                         NOON)
                 .orElseThrow();
         assertThat(end.reason()).isEqualTo("PodFailurePolicy");
         assertThat(end.message())
                 .isEqualTo("Container main for pod shop/a failed with exit code 42 matching FailJob rule at index 0");
         FinishedPodCounter forgiving =
-                FinishedPodCounter.of(strict, List.of(evicted), Set.of(), FinishedPodCounter.Unended.KEPT);
+                FinishedPodCounter.of(strict, List.of(evicted), Set.of(), FinishedPodCounter.ActivePodHandling.KEPT);
         assertThat(forgiving.totalFailed()).isZero();
         assertThat(forgiving.release()).hasSize(1);
     }
@@ -303,7 +313,8 @@ class JobPlanTest {
                 .toList();
         Job job = job(1000, 1000);
 
-        FinishedPodCounter first = FinishedPodCounter.of(job, pods, Set.of(), FinishedPodCounter.Unended.KEPT);
+        FinishedPodCounter first =
+                FinishedPodCounter.of(job, pods, Set.of(), FinishedPodCounter.ActivePodHandling.KEPT);
         assertThat(first.uncountedSucceeded()).hasSize(500);
         assertThat(first.release()).hasSize(500);
         assertThat(first.isWhole()).isFalse();
@@ -311,10 +322,13 @@ class JobPlanTest {
                 .isTrue();
 
         FinishedPodCounter afterACrash =
-                FinishedPodCounter.of(counted(job, first), pods, Set.of(), FinishedPodCounter.Unended.LET_GO);
+                FinishedPodCounter.of(counted(job, first), pods, Set.of(), FinishedPodCounter.ActivePodHandling.LET_GO);
         assertThat(afterACrash.release()).as("what is written down may go").hasSize(500);
         FinishedPodCounter second = FinishedPodCounter.of(
-                counted(job, first), pods, Set.copyOf(first.uncountedSucceeded()), FinishedPodCounter.Unended.LET_GO);
+                counted(job, first),
+                pods,
+                Set.copyOf(first.uncountedSucceeded()),
+                FinishedPodCounter.ActivePodHandling.LET_GO);
         assertThat(second.succeeded()).isEqualTo(500);
         assertThat(second.uncountedSucceeded()).hasSize(500);
         assertThat(second.isWhole()).isTrue();
@@ -327,11 +341,17 @@ class JobPlanTest {
         List<Pod> pods = List.of(tracked("a", "Succeeded"));
 
         assertThat(JobCompletion.of(
-                        job, pods, FinishedPodCounter.of(job, pods, Set.of(), FinishedPodCounter.Unended.KEPT), NOON))
+                        job,
+                        pods,
+                        FinishedPodCounter.of(job, pods, Set.of(), FinishedPodCounter.ActivePodHandling.KEPT),
+                        NOON))
                 .isPresent();
         job.getStatus().setStartTime(null);
         assertThat(JobCompletion.of(
-                        job, pods, FinishedPodCounter.of(job, pods, Set.of(), FinishedPodCounter.Unended.KEPT), NOON))
+                        job,
+                        pods,
+                        FinishedPodCounter.of(job, pods, Set.of(), FinishedPodCounter.ActivePodHandling.KEPT),
+                        NOON))
                 .as("the API takes no end without a beginning")
                 .isEmpty();
     }

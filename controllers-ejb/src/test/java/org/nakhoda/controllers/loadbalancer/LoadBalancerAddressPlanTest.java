@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.api.net.IpRange;
-import org.nakhoda.controllers.context.ControllerManagerConfig.Balancers;
+import org.nakhoda.controllers.context.ControllerManagerConfig.LoadBalancerConfig;
 
 class LoadBalancerAddressPlanTest {
     private static final List<Node> NODES = List.of(
@@ -19,9 +19,10 @@ class LoadBalancerAddressPlanTest {
             node("b", "True", "InternalIP", "192.0.2.2"),
             node("c", "False", "InternalIP", "192.0.2.3"));
 
-    private final LoadBalancerAddressPlan ofNodes = new LoadBalancerAddressPlan(new Balancers(List.of(), Set.of(6443)));
-    private final LoadBalancerAddressPlan ofPool = new LoadBalancerAddressPlan(
-            new Balancers(List.of(IpRange.parse("198.51.100.8/31"), IpRange.parse("2001:db8::10/124")), Set.of()));
+    private final LoadBalancerAddressPlan ofNodes =
+            new LoadBalancerAddressPlan(new LoadBalancerConfig(List.of(), Set.of(6443)));
+    private final LoadBalancerAddressPlan ofPool = new LoadBalancerAddressPlan(new LoadBalancerConfig(
+            List.of(IpRange.parse("198.51.100.8/31"), IpRange.parse("2001:db8::10/124")), Set.of()));
 
     @Test
     void every_ready_node_is_a_way_in() {

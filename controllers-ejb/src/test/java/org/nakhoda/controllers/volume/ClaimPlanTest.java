@@ -135,7 +135,7 @@ class ClaimPlanTest {
 
     @Test
     void aClaimThatNamesNoClassTakesTheDefaultAndOneThatRefusesClassesDoesNot() {
-        assertThat(next(claim(null, Map.of()))).isEqualTo(new ClaimStep.TakeClass("standard"));
+        assertThat(next(claim(null, Map.of()))).isEqualTo(new ClaimStep.AssignDefaultClass("standard"));
         assertThat(reason(next(claim("", Map.of())))).isEqualTo("FailedBinding");
         assertThat(reason(next(claim("none", Map.of())))).isEqualTo("ProvisioningFailed");
     }
@@ -146,7 +146,7 @@ class ClaimPlanTest {
 
         ClaimStep step = next(claim("standard", Map.of(VolumeAnnotations.SELECTED_NODE, "n1")));
 
-        PersistentVolume made = ((ClaimStep.Make) step).volume();
+        PersistentVolume made = ((ClaimStep.Provision) step).volume();
         assertThat(made.getMetadata().getName()).isEqualTo("pvc-c1");
         assertThat(made.getSpec().getLocal().getPath()).isEqualTo(DirectoryVolume.path("c1"));
         assertThat(made.getSpec().getPersistentVolumeReclaimPolicy()).isEqualTo("Delete");
@@ -164,7 +164,8 @@ class ClaimPlanTest {
 
     @Test
     void otherClassesAreLeftToTheirProvisioners() {
-        assertThat(next(claim("remote", Map.of()))).isEqualTo(new ClaimStep.Ask("csi.example.com"));
+        assertThat(next(claim("remote", Map.of())))
+                .isEqualTo(new ClaimStep.RequestExternalProvisioning("csi.example.com"));
     }
 
     @Test
@@ -179,8 +180,8 @@ class ClaimPlanTest {
 
         assertThat(next(bound, own)).isEqualTo(new ClaimStep.Bind(own));
         assertThat(next(bound, reserved(own, "data", "c1"))).isInstanceOf(ClaimStep.Bind.class);
-        assertThat(next(bound, reserved(own, "data", "c2"))).isInstanceOf(ClaimStep.Lose.class);
-        assertThat(next(bound, volume("another", "1Gi", "ReadWriteOnce"))).isInstanceOf(ClaimStep.Lose.class);
+        assertThat(next(bound, reserved(own, "data", "c2"))).isInstanceOf(ClaimStep.MarkLost.class);
+        assertThat(next(bound, volume("another", "1Gi", "ReadWriteOnce"))).isInstanceOf(ClaimStep.MarkLost.class);
     }
 
     @Test

@@ -60,7 +60,7 @@ class ExpansionPlanTest {
         assertThat(ExpansionPlan.of(claim, directory)).isEqualTo(ExpansionPlan.NONE);
         assertThat(ExpansionPlan.of(asking(claim, "1024Mi"), directory)).isEqualTo(ExpansionPlan.NONE);
         assertThat(ExpansionPlan.of(asking(claim, "2Gi"), directory))
-                .isEqualTo(new ExpansionPlan.Grow(new Quantity("2Gi")));
+                .isEqualTo(new ExpansionPlan.Expand(new Quantity("2Gi")));
 
         PersistentVolumeClaimStatus begun = ExpansionPlan.begun(claim.getStatus(), new Quantity("2Gi"), NOW);
         assertThat(begun.getConditions()).extracting("type").containsExactly("Unused", "Resizing");
@@ -81,11 +81,11 @@ class ExpansionPlanTest {
         PersistentVolumeClaimStatus begun = ExpansionPlan.begun(claim.getStatus(), new Quantity("5Gi"), NOW);
 
         assertThat(ExpansionPlan.of(with(asking(claim, "3Gi"), begun), directory))
-                .isEqualTo(new ExpansionPlan.Grow(new Quantity("5Gi")));
+                .isEqualTo(new ExpansionPlan.Expand(new Quantity("5Gi")));
 
         PersistentVolumeClaimStatus grown = ExpansionPlan.finished(begun, new Quantity("5Gi"));
         assertThat(ExpansionPlan.of(with(asking(claim, "7Gi"), grown), directory))
-                .isEqualTo(new ExpansionPlan.Grow(new Quantity("7Gi")));
+                .isEqualTo(new ExpansionPlan.Expand(new Quantity("7Gi")));
     }
 
     @Test
@@ -97,7 +97,7 @@ class ExpansionPlanTest {
                 .build();
 
         assertThat(ExpansionPlan.of(asking(claim, "2Gi"), large))
-                .isEqualTo(new ExpansionPlan.Grow(new Quantity("10Gi")));
+                .isEqualTo(new ExpansionPlan.Expand(new Quantity("10Gi")));
     }
 
     @Test

@@ -9,7 +9,7 @@ import java.util.stream.DoubleStream;
 
 /** Counts and durations of the agent's operations since it started. The sorts of a kind are few, and never the names of pods. */
 public final class OperationMetrics {
-    private final Map<Key, DurationHistogram> tally = new ConcurrentHashMap<>();
+    private final Map<Key, DurationHistogram> counters = new ConcurrentHashMap<>();
 
     private record Key(Kind kind, String sort) {}
 
@@ -45,7 +45,7 @@ public final class OperationMetrics {
     /** @param began by {@link System#nanoTime} */
     public void ended(Kind kind, String sort, long began) {
         Duration took = Duration.ofNanos(System.nanoTime() - began);
-        tally.compute(new Key(kind, sort), (same, before) -> (before == null ? none(kind) : before).and(took));
+        counters.compute(new Key(kind, sort), (same, before) -> (before == null ? none(kind) : before).and(took));
     }
 
     public void happened(Kind kind, String sort) {
@@ -55,7 +55,7 @@ public final class OperationMetrics {
     /** By sort. */
     public SortedMap<String, DurationHistogram> of(Kind kind) {
         SortedMap<String, DurationHistogram> sorts = new TreeMap<>();
-        tally.forEach((key, times) -> {
+        counters.forEach((key, times) -> {
             if (key.kind == kind) {
                 sorts.put(key.sort, times);
             }

@@ -33,11 +33,11 @@ public final class CdiDeviceInjector implements NodeResourceManager {
     private static final Set<String> PLAIN_MOUNT = Set.of("bind", "rbind", "ro", "rw", "private", "rprivate");
 
     private final BooleanSupplier runtimeDoes;
-    private final List<Path> folders;
+    private final List<Path> directories;
 
-    public CdiDeviceInjector(BooleanSupplier runtimeDoes, List<Path> folders) {
+    public CdiDeviceInjector(BooleanSupplier runtimeDoes, List<Path> directories) {
         this.runtimeDoes = runtimeDoes;
-        this.folders = folders;
+        this.directories = directories;
     }
 
     @Override
@@ -56,7 +56,7 @@ public final class CdiDeviceInjector implements NodeResourceManager {
         if (names.isEmpty() || runtimeDoes.getAsBoolean()) {
             return;
         }
-        CdiSpecs files = new CdiSpecs(folders);
+        CdiSpecs files = new CdiSpecs(directories);
         Set<JsonNode> common = new HashSet<>();
         for (String name : names) {
             CdiSpecs.Edits edits = files.of(name);

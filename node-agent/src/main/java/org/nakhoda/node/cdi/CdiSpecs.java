@@ -21,22 +21,22 @@ final class CdiSpecs {
     /** What a device changes in a container: first what all devices of its file do, then its own. */
     record Edits(JsonNode common, JsonNode own) {}
 
-    private final List<Path> folders;
+    private final List<Path> directories;
     private final Map<String, Edits> byName = new HashMap<>();
     private final List<String> unreadable = new ArrayList<>();
 
-    /** @param folders a later one's devices take the place of an earlier one's */
-    CdiSpecs(List<Path> folders) {
-        this.folders = folders;
-        for (Path folder : folders) {
-            try (Stream<Path> files = Files.list(folder)) {
+    /** @param directories a later one's devices take the place of an earlier one's */
+    CdiSpecs(List<Path> directories) {
+        this.directories = directories;
+        for (Path directory : directories) {
+            try (Stream<Path> files = Files.list(directory)) {
                 files.filter(file -> file.toString().matches(".*\\.(json|yaml)"))
                         .sorted()
                         .forEach(this::read);
             } catch (NoSuchFileException e) {
                 // no driver has written there
             } catch (IOException e) {
-                unreadable.add(folder.toString());
+                unreadable.add(directory.toString());
             }
         }
     }
@@ -60,7 +60,7 @@ final class CdiSpecs {
     Edits of(String name) throws ResourceAllocationException {
         if (!byName.containsKey(name)) {
             throw new ResourceAllocationException("CDI device " + name + " is not defined by any spec file in "
-                    + folders + (unreadable.isEmpty() ? "" : "; unreadable files: " + unreadable));
+                    + directories + (unreadable.isEmpty() ? "" : "; unreadable files: " + unreadable));
         }
         return byName.get(name);
     }

@@ -29,10 +29,10 @@ public final class NodeCertificateManager implements AutoCloseable {
 
     private static final Duration FIRST_RETRY = Duration.ofSeconds(2);
     private static final Duration LAST_RETRY = Duration.ofMinutes(5);
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final String node;
-    private final List<Kept> all;
+    private final List<ManagedCertificate> all;
     private final CertificateRequestWithKey.Requests requests;
     private final InstantSource clock;
     private final Map<NodeCertificate, X509Certificate> inUse = new ConcurrentHashMap<>();
@@ -40,7 +40,7 @@ public final class NodeCertificateManager implements AutoCloseable {
     private volatile boolean closed;
 
     /** Who uses a certificate and has to be told that there is another. */
-    public interface User {
+    public interface RenewalListener {
         void renewed() throws IOException;
     }
 
@@ -54,10 +54,14 @@ public final class NodeCertificateManager implements AutoCloseable {
     }
 
     /** @param names under which the node is reached; none for a client's certificate */
-    public record Kept(NodeCertificate kind, CertificateFiles files, List<String> names, Issuer issuer, User user) {}
+    public record ManagedCertificate(
+            NodeCertificate kind, CertificateFiles files, List<String> names, Issuer issuer, RenewalListener user) {}
 
     public NodeCertificateManager(
-            String node, List<Kept> all, CertificateRequestWithKey.Requests requests, InstantSource clock) {
+            String node,
+            List<ManagedCertificate> all,
+            CertificateRequestWithKey.Requests requests,
+            InstantSource clock) {
         this.node = node;
         this.all = List.copyOf(all);
         this.requests = requests;
@@ -83,7 +87,7 @@ public final class NodeCertificateManager implements AutoCloseable {
         try {
             while (!closed) {
                 boolean well = true;
-                for (Kept kept : all) {
+                for (ManagedCertificate kept : all) {
                     well &= attend(kept);
                 }
                 Thread.sleep((well ? LOOK : retry).toMillis());
@@ -96,7 +100,7 @@ public final class NodeCertificateManager implements AutoCloseable {
     }
 
     /** @return false if it has to be tried again soon */
-    boolean attend(Kept kept) throws InterruptedException {
+    boolean attend(ManagedCertificate kept) throws InterruptedException {
         try {
             Optional<X509Certificate> present = kept.files().current();
             present.ifPresent(atStart -> inUse.putIfAbsent(kept.kind(), atStart));
@@ -108,7 +112,7 @@ public final class NodeCertificateManager implements AutoCloseable {
             }
             kept.files()
                     .replace(CertificateRequestWithKey.of(kept.kind(), node, kept.names())
-                            .place(requests, PATIENCE));
+                            .place(requests, TIMEOUT));
             kept.user().renewed();
             inUse.put(kept.kind(), kept.files().current().orElseThrow());
             LOG.info("Obtained a new certificate {}", kept.files().certificate());
@@ -125,7 +129,7 @@ public final class NodeCertificateManager implements AutoCloseable {
     }
 
     /** On a master's machine the launcher renews it, too, where it finds that it has to. */
-    private void take(Kept kept, X509Certificate present) throws IOException {
+    private void take(ManagedCertificate kept, X509Certificate present) throws IOException {
         X509Certificate before = inUse.put(kept.kind(), present);
         if (before != null && !before.equals(present)) {
             kept.user().renewed();
@@ -135,7 +139,7 @@ public final class NodeCertificateManager implements AutoCloseable {
         }
     }
 
-    private boolean serves(X509Certificate certificate, Kept kept) {
+    private boolean serves(X509Certificate certificate, ManagedCertificate kept) {
         Instant now = clock.instant();
         return now.isBefore(RotationDeadline.of(certificate, node))
                 && RotationDeadline.names(certificate, kept.names());

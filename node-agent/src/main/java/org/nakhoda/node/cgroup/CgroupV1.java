@@ -66,8 +66,8 @@ final class CgroupV1 implements CgroupStatsReader {
     }
 
     private CgroupStats.Cpu cpu(String group) {
-        CgroupDirectory folder = folder("cpu", group);
-        Map<String, Long> stat = folder.table("cpu.stat");
+        CgroupDirectory directory = folder("cpu", group);
+        Map<String, Long> stat = directory.table("cpu.stat");
         Map<String, Long> times = folder("cpuacct", group).table("cpuacct.stat");
         return new CgroupStats.Cpu(
                 cpuNanos(group).orElse(0),
@@ -79,38 +79,38 @@ final class CgroupV1 implements CgroupStatsReader {
                         stat.getOrDefault("throttled_time", 0L),
                         stat.getOrDefault("nr_bursts", 0L),
                         stat.getOrDefault("burst_time", 0L)),
-                folder.number("cpu.shares"),
-                folder.number("cpu.cfs_period_us"),
-                Math.max(0, folder.number("cpu.cfs_quota_us")));
+                directory.number("cpu.shares"),
+                directory.number("cpu.cfs_period_us"),
+                Math.max(0, directory.number("cpu.cfs_quota_us")));
     }
 
     /** The figures that begin with {@code total_} are those of the groups below, too. */
     private CgroupStats.Memory memory(String group) {
-        CgroupDirectory folder = folder("memory", group);
-        Map<String, Long> stat = folder.table("memory.stat");
+        CgroupDirectory directory = folder("memory", group);
+        Map<String, Long> stat = directory.table("memory.stat");
         return new CgroupStats.Memory(
-                folder.number("memory.usage_in_bytes"),
-                folder.number("memory.max_usage_in_bytes"),
+                directory.number("memory.usage_in_bytes"),
+                directory.number("memory.max_usage_in_bytes"),
                 stat.getOrDefault("total_cache", 0L),
                 stat.getOrDefault("total_rss", 0L),
                 stat.getOrDefault("total_swap", 0L),
                 stat.getOrDefault("total_mapped_file", 0L),
-                folder.number("memory.kmem.usage_in_bytes"),
+                directory.number("memory.kmem.usage_in_bytes"),
                 stat.getOrDefault("total_active_file", 0L),
                 stat.getOrDefault("total_inactive_file", 0L),
                 stat.getOrDefault("total_pgfault", 0L),
                 stat.getOrDefault("total_pgmajfault", 0L),
-                folder.number("memory.failcnt"),
-                folder.table("memory.oom_control").getOrDefault("oom_kill", 0L),
-                folder.limit("memory.limit_in_bytes"),
-                folder.limit("memory.memsw.limit_in_bytes"),
-                folder.limit("memory.soft_limit_in_bytes"));
+                directory.number("memory.failcnt"),
+                directory.table("memory.oom_control").getOrDefault("oom_kill", 0L),
+                directory.limit("memory.limit_in_bytes"),
+                directory.limit("memory.memsw.limit_in_bytes"),
+                directory.limit("memory.soft_limit_in_bytes"));
     }
 
     private List<CgroupStats.DeviceIo> io(String group) {
-        CgroupDirectory folder = folder("blkio", group);
-        Map<String, Map<String, Long>> operations = byDevice(folder, "blkio.throttle.io_serviced");
-        Map<String, Map<String, Long>> bytes = byDevice(folder, "blkio.throttle.io_service_bytes");
+        CgroupDirectory directory = folder("blkio", group);
+        Map<String, Map<String, Long>> operations = byDevice(directory, "blkio.throttle.io_serviced");
+        Map<String, Map<String, Long>> bytes = byDevice(directory, "blkio.throttle.io_service_bytes");
         List<CgroupStats.DeviceIo> devices = new ArrayList<>();
         bytes.forEach((device, moved) -> {
             Map<String, Long> done = operations.getOrDefault(device, Map.of());
@@ -125,10 +125,10 @@ final class CgroupV1 implements CgroupStatsReader {
     }
 
     /** Lines as {@code 254:0 Read 4096}; older kernels do not count the groups below. */
-    private static Map<String, Map<String, Long>> byDevice(CgroupDirectory folder, String file) {
-        String recursive = folder.text(file + "_recursive");
+    private static Map<String, Map<String, Long>> byDevice(CgroupDirectory directory, String file) {
+        String recursive = directory.text(file + "_recursive");
         Map<String, Map<String, Long>> devices = new TreeMap<>();
-        (recursive.isEmpty() ? folder.text(file) : recursive).lines().forEach(line -> {
+        (recursive.isEmpty() ? directory.text(file) : recursive).lines().forEach(line -> {
             String[] words = line.split(" ");
             if (words.length == 3) {
                 devices.computeIfAbsent(words[0], device -> new HashMap<>())
@@ -139,7 +139,8 @@ final class CgroupV1 implements CgroupStatsReader {
     }
 
     private CgroupStats.Tasks tasks(String group) {
-        CgroupDirectory folder = folder("pids", group);
-        return new CgroupStats.Tasks(processes(group).size(), folder.number("pids.current"), folder.limit("pids.max"));
+        CgroupDirectory directory = folder("pids", group);
+        return new CgroupStats.Tasks(
+                processes(group).size(), directory.number("pids.current"), directory.limit("pids.max"));
     }
 }

@@ -22,9 +22,10 @@ final class CgroupV2 implements CgroupStatsReader {
 
     @Override
     public Optional<CgroupStats> usage(String group) {
-        CgroupDirectory folder = CgroupDirectory.of(root, group);
-        CgroupStats usage = new CgroupStats(cpu(folder), memory(folder), io(folder), tasks(folder), pressure(folder));
-        return folder.exists() ? Optional.of(usage) : Optional.empty();
+        CgroupDirectory directory = CgroupDirectory.of(root, group);
+        CgroupStats usage = new CgroupStats(
+                cpu(directory), memory(directory), io(directory), tasks(directory), pressure(directory));
+        return directory.exists() ? Optional.of(usage) : Optional.empty();
     }
 
     @Override
@@ -43,10 +44,10 @@ final class CgroupV2 implements CgroupStatsReader {
         return CgroupDirectory.of(root, group).children();
     }
 
-    private static CgroupStats.Cpu cpu(CgroupDirectory folder) {
-        Map<String, Long> stat = folder.table("cpu.stat");
-        String[] max = folder.text("cpu.max").split(" ");
-        long weight = folder.number("cpu.weight");
+    private static CgroupStats.Cpu cpu(CgroupDirectory directory) {
+        Map<String, Long> stat = directory.table("cpu.stat");
+        String[] max = directory.text("cpu.max").split(" ");
+        long weight = directory.number("cpu.weight");
         return new CgroupStats.Cpu(
                 stat.getOrDefault("usage_usec", 0L) * NANOS,
                 stat.getOrDefault("user_usec", 0L) * NANOS,
@@ -62,19 +63,19 @@ final class CgroupV2 implements CgroupStatsReader {
                 CgroupDirectory.number(max[0], 0));
     }
 
-    private static CgroupStats.Memory memory(CgroupDirectory folder) {
-        Map<String, Long> stat = folder.table("memory.stat");
-        Map<String, Long> events = folder.table("memory.events");
+    private static CgroupStats.Memory memory(CgroupDirectory directory) {
+        Map<String, Long> stat = directory.table("memory.stat");
+        Map<String, Long> events = directory.table("memory.events");
         long cache = stat.getOrDefault("file", 0L);
         long anonymous = stat.getOrDefault("anon", 0L);
         // the root group has no memory.current
-        long usage = CgroupDirectory.number(folder.text("memory.current"), anonymous + cache);
+        long usage = CgroupDirectory.number(directory.text("memory.current"), anonymous + cache);
         return new CgroupStats.Memory(
                 usage,
-                folder.number("memory.peak"),
+                directory.number("memory.peak"),
                 cache,
                 anonymous,
-                folder.number("memory.swap.current"),
+                directory.number("memory.swap.current"),
                 stat.getOrDefault("file_mapped", 0L),
                 stat.getOrDefault("kernel", 0L),
                 stat.getOrDefault("active_file", 0L),
@@ -83,15 +84,15 @@ final class CgroupV2 implements CgroupStatsReader {
                 stat.getOrDefault("pgmajfault", 0L),
                 events.getOrDefault("max", 0L),
                 events.getOrDefault("oom_kill", 0L),
-                folder.limit("memory.max"),
-                folder.limit("memory.swap.max"),
-                folder.limit("memory.min"));
+                directory.limit("memory.max"),
+                directory.limit("memory.swap.max"),
+                directory.limit("memory.min"));
     }
 
     /** Lines as {@code 254:0 rbytes=4096 wbytes=0 rios=1 wios=0}. */
-    private static List<CgroupStats.DeviceIo> io(CgroupDirectory folder) {
+    private static List<CgroupStats.DeviceIo> io(CgroupDirectory directory) {
         List<CgroupStats.DeviceIo> devices = new ArrayList<>();
-        folder.text("io.stat").lines().forEach(line -> {
+        directory.text("io.stat").lines().forEach(line -> {
             String[] words = line.split(" ");
             Map<String, Long> counts = assignments(words);
             if (!counts.isEmpty()) {
@@ -117,15 +118,15 @@ final class CgroupV2 implements CgroupStatsReader {
         return values;
     }
 
-    private static CgroupStats.Tasks tasks(CgroupDirectory folder) {
+    private static CgroupStats.Tasks tasks(CgroupDirectory directory) {
         return new CgroupStats.Tasks(
-                folder.processes().size(), folder.number("pids.current"), folder.limit("pids.max"));
+                directory.processes().size(), directory.number("pids.current"), directory.limit("pids.max"));
     }
 
-    private static Optional<CgroupStats.Pressure> pressure(CgroupDirectory folder) {
-        Stall cpu = stall(folder.text("cpu.pressure"));
-        Stall memory = stall(folder.text("memory.pressure"));
-        Stall io = stall(folder.text("io.pressure"));
+    private static Optional<CgroupStats.Pressure> pressure(CgroupDirectory directory) {
+        Stall cpu = stall(directory.text("cpu.pressure"));
+        Stall memory = stall(directory.text("memory.pressure"));
+        Stall io = stall(directory.text("io.pressure"));
         return cpu == Stall.NONE && memory == Stall.NONE && io == Stall.NONE
                 ? Optional.empty()
                 : Optional.of(new CgroupStats.Pressure(cpu, memory, io));

@@ -38,7 +38,7 @@ public final class ContainerConfigs {
     private final ContainerEnvironment environment;
     private final SecurityContexts securityContexts;
     private final LinuxResources resources;
-    private final NodeResourceManager equipment;
+    private final NodeResourceManager resourceManager;
 
     public ContainerConfigs(
             PodFiles files,
@@ -46,14 +46,14 @@ public final class ContainerConfigs {
             SecurityContexts securityContexts,
             LinuxResources resources,
             RuntimeHandlers handlers,
-            NodeResourceManager equipment) {
+            NodeResourceManager resourceManager) {
         this.files = files;
         this.mounts = new ContainerMounts(files);
         this.handlers = handlers;
         this.environment = new ContainerEnvironment(objects);
         this.securityContexts = securityContexts;
         this.resources = resources;
-        this.equipment = equipment;
+        this.resourceManager = resourceManager;
     }
 
     /**
@@ -101,7 +101,7 @@ public final class ContainerConfigs {
         config.getLinuxBuilder().getSecurityContextBuilder().addAllSupplementalGroups(volumeGroups(in.pod));
         mounts.add(in, images, variables, recursive, config);
         try {
-            equipment.equip(in.pod, container, config);
+            resourceManager.equip(in.pod, container, config);
         } catch (ResourceAllocationException e) {
             throw ContainerStartException.config(e.getMessage());
         }

@@ -95,10 +95,10 @@ final class ContainerMounts {
     }
 
     private Path messageFile(String uid, String container) throws ContainerStartException {
-        Path folder = files.terminationMessages(uid, container);
-        Path file = folder.resolve(UUID.randomUUID().toString().substring(0, 8));
+        Path directory = files.terminationMessages(uid, container);
+        Path file = directory.resolve(UUID.randomUUID().toString().substring(0, 8));
         try {
-            Files.createDirectories(folder);
+            Files.createDirectories(directory);
             Files.createFile(file);
             // whoever the container runs as may write it
             FileModes.set(file, 0666);

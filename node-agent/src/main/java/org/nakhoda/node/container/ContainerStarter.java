@@ -65,7 +65,7 @@ public final class ContainerStarter {
     }
 
     /** Where a container is started. */
-    public record Place(String sandboxId, PodSandboxConfig sandbox, String address) {}
+    public record SandboxTarget(String sandboxId, PodSandboxConfig sandbox, String address) {}
 
     /** The part of the inputs that is known before the image is. */
     @FunctionalInterface
@@ -78,17 +78,17 @@ public final class ContainerStarter {
      * @throws ContainerStartException if it failed; an event says so already
      */
     public Outcome start(
-            Pod pod, Container container, Place place, InputsForImage inputs, CompletableFuture<Void> abandoned)
+            Pod pod, Container container, SandboxTarget place, InputsForImage inputs, CompletableFuture<Void> abandoned)
             throws ContainerStartException {
-        Map<ImagePullRequest, ImagePuller.Answer.Ready> ready = new LinkedHashMap<>();
+        Map<ImagePullRequest, ImagePuller.ImageState.Ready> ready = new LinkedHashMap<>();
         List<ImagePullRequest> wishes = ImagePullRequest.of(pod, container);
-        for (ImagePullRequest wish : wishes) {
-            ImagePuller.Answer answer = images.ask(pod, wish);
-            if (answer instanceof ImagePuller.Answer.Unavailable unavailable) {
-                return unavailable(pod, wish, unavailable);
+        for (ImagePullRequest request : wishes) {
+            ImagePuller.ImageState response = images.ask(pod, request);
+            if (response instanceof ImagePuller.ImageState.Unavailable unavailable) {
+                return unavailable(pod, request, unavailable);
             }
-            if (answer instanceof ImagePuller.Answer.Ready there) {
-                ready.put(wish, there);
+            if (response instanceof ImagePuller.ImageState.Ready there) {
+                ready.put(request, there);
             }
         }
         if (ready.size() < wishes.size()) {
@@ -96,9 +96,9 @@ public final class ContainerStarter {
         }
         images.used(pod.getMetadata().getUid(), container.getName());
         Map<String, Image> volumes = new HashMap<>();
-        ready.forEach((wish, there) -> {
-            events.normal(pod, container.getName(), "Pulled", pulledMessage(wish, there));
-            volumes.put(wish.volume(), there.image());
+        ready.forEach((request, there) -> {
+            events.normal(pod, container.getName(), "Pulled", pulledMessage(request, there));
+            volumes.put(request.volume(), there.image());
         });
         Image own = volumes.remove("");
         String id;
@@ -127,10 +127,10 @@ public final class ContainerStarter {
         return new Outcome.Started(id);
     }
 
-    private Outcome unavailable(Pod pod, ImagePullRequest wish, ImagePuller.Answer.Unavailable unavailable) {
+    private Outcome unavailable(Pod pod, ImagePullRequest request, ImagePuller.ImageState.Unavailable unavailable) {
         if (unavailable.reason().equals("ImagePullBackOff")) {
-            events.normal(pod, wish.container(), "BackOff", "Back-off pulling image \"" + wish.image() + "\"");
-            events.warning(pod, wish.container(), "Failed", "Error: ImagePullBackOff");
+            events.normal(pod, request.container(), "BackOff", "Back-off pulling image \"" + request.image() + "\"");
+            events.warning(pod, request.container(), "Failed", "Error: ImagePullBackOff");
         } else if (unavailable.fresh()) {
             String reason =
                     switch (unavailable.reason()) {
@@ -141,8 +141,8 @@ public final class ContainerStarter {
             String message = unavailable.reason().equals("ErrImagePull")
                     ? capitalized(unavailable.message())
                     : unavailable.message();
-            events.warning(pod, wish.container(), reason, message);
-            events.warning(pod, wish.container(), "Failed", "Error: " + unavailable.reason());
+            events.warning(pod, request.container(), reason, message);
+            events.warning(pod, request.container(), "Failed", "Error: " + unavailable.reason());
         }
         return new Outcome.Waiting(unavailable.reason(), unavailable.message(), Optional.of(unavailable.retryAt()));
     }
@@ -151,12 +151,13 @@ public final class ContainerStarter {
         return message.substring(0, 1).toUpperCase(Locale.ROOT) + message.substring(1);
     }
 
-    private static String pulledMessage(ImagePullRequest wish, ImagePuller.Answer.Ready ready) {
+    private static String pulledMessage(ImagePullRequest request, ImagePuller.ImageState.Ready ready) {
         if (ready.pulled().isEmpty()) {
-            return "Container image \"" + wish.image() + "\" already present on machine and can be accessed by the pod";
+            return "Container image \"" + request.image()
+                    + "\" already present on machine and can be accessed by the pod";
         }
-        ImagePuller.Took took = ready.pulled().get();
-        return "Successfully pulled image \"" + wish.image() + "\" in " + readable(took.pulling()) + " ("
+        ImagePuller.PullTimes took = ready.pulled().get();
+        return "Successfully pulled image \"" + request.image() + "\" in " + readable(took.pulling()) + " ("
                 + readable(took.waited()) + " including waiting). Image size: "
                 + ready.image().getSize() + " bytes.";
     }
@@ -181,7 +182,7 @@ public final class ContainerStarter {
         }
     }
 
-    private String create(Pod pod, Container container, Place place, ContainerConfig config)
+    private String create(Pod pod, Container container, SandboxTarget place, ContainerConfig config)
             throws ContainerStartException {
         try {
             String id = cri.createContainer(place.sandboxId(), config, place.sandbox());

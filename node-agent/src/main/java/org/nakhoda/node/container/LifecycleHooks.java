@@ -51,11 +51,11 @@ final class LifecycleHooks {
 
     private void exec(String containerId, List<String> command, Duration limit) throws HookException {
         try {
-            ExecSyncResponse answer = cri.execSync(containerId, command, limit);
-            if (answer.getExitCode() != 0) {
+            ExecSyncResponse response = cri.execSync(containerId, command, limit);
+            if (response.getExitCode() != 0) {
                 throw new HookException("command '" + String.join(" ", command) + "' exited with "
-                        + answer.getExitCode() + ": "
-                        + answer.getStdout().concat(answer.getStderr()).toString(StandardCharsets.UTF_8));
+                        + response.getExitCode() + ": "
+                        + response.getStdout().concat(response.getStderr()).toString(StandardCharsets.UTF_8));
             }
         } catch (CriException e) {
             throw new HookException(e.getMessage());
@@ -69,7 +69,7 @@ final class LifecycleHooks {
             try {
                 // that it is answered counts, not how
                 HttpProbe.get(target, limit);
-            } catch (HttpProbe.AnsweredPlainly e) {
+            } catch (HttpProbe.PlainHttpResponseException e) {
                 // earlier kubelets ignored a hook's scheme, and pods still count on that
                 HttpProbe.get(target.plain(), limit);
             }

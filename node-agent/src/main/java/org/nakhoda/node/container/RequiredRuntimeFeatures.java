@@ -18,21 +18,21 @@ import org.nakhoda.node.status.PodStatusInputs.Failure;
 public final class RequiredRuntimeFeatures {
     private static final String UNSUPPORTED = "PodFeatureUnsupported";
 
-    private final List<Need> needs = new ArrayList<>();
+    private final List<Requirement> needs = new ArrayList<>();
 
-    private record Need(String reason, String asked, String remedy, Predicate<HandlerFeatures> met) {}
+    private record Requirement(String reason, String asked, String remedy, Predicate<HandlerFeatures> met) {}
 
     /** @param containers those of the pod that count */
     public RequiredRuntimeFeatures(Pod pod, List<Container> containers) {
         if (UserNamespaceAllocator.wanted(pod)) {
-            needs.add(new Need(
+            needs.add(new Requirement(
                     UNSUPPORTED,
                     "spec.hostUsers is false",
                     "user namespaces need containerd 2.0 or CRI-O, with runc 1.2 or crun 1.9",
                     HandlerFeatures::userNamespaces));
         }
         if (SecurityContexts.hasStrictGroups(pod)) {
-            needs.add(new Need(
+            needs.add(new Requirement(
                     "SupplementalGroupsPolicyNotSupported",
                     "spec.securityContext.supplementalGroupsPolicy is Strict",
                     "it needs containerd 2.0 or CRI-O 1.31",
@@ -44,20 +44,20 @@ public final class RequiredRuntimeFeatures {
     private void add(Pod pod, VolumeMount mount) {
         String volume = "volume \"" + mount.getName() + "\"";
         if ("Enabled".equals(mount.getRecursiveReadOnly())) {
-            needs.add(new Need(
+            needs.add(new Requirement(
                     UNSUPPORTED,
                     volume + " uses recursiveReadOnly",
                     "it needs containerd 2.0 or CRI-O 1.30, and Linux 5.12; IfPossible works without them",
                     HandlerFeatures::recursiveReadOnly));
         }
         if (PodSpecs.imageVolume(pod, mount.getName()).isPresent()) {
-            needs.add(new Need(
+            needs.add(new Requirement(
                     UNSUPPORTED,
                     volume + " is an image",
                     "image volumes need containerd 2.1 or CRI-O 1.31",
                     HandlerFeatures::imageVolumes));
             if (!ContainerMounts.subPath(mount).isEmpty()) {
-                needs.add(new Need(
+                needs.add(new Requirement(
                         UNSUPPORTED,
                         volume + " is an image with a subPath",
                         "it needs containerd 2.2 or CRI-O 1.33",

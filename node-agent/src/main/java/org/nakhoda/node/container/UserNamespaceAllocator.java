@@ -35,7 +35,7 @@ public final class UserNamespaceAllocator implements NodeResourceManager {
     private static final Pool USUAL = new Pool(1L << 30, 1024L * LENGTH);
 
     private final Object lock = new Object();
-    private final Path folder;
+    private final Path directory;
     private final Path etc;
     private final Path mostNamespaces;
 
@@ -46,12 +46,12 @@ public final class UserNamespaceAllocator implements NodeResourceManager {
     private record Pool(long first, long count) {}
 
     /** @param root the machine's, with {@code etc} and {@code proc} in it */
-    public UserNamespaceAllocator(Path folder, Path root) throws IOException {
-        this.folder = folder;
+    public UserNamespaceAllocator(Path directory, Path root) throws IOException {
+        this.directory = directory;
         this.etc = root.resolve("etc");
         this.mostNamespaces = root.resolve("proc/sys/user/max_user_namespaces");
-        if (Files.isDirectory(folder)) {
-            try (Stream<Path> files = Files.list(folder)) {
+        if (Files.isDirectory(directory)) {
+            try (Stream<Path> files = Files.list(directory)) {
                 for (Path file : files.toList()) {
                     String text = Files.readString(file).strip();
                     String uid = file.getFileName().toString();
@@ -71,12 +71,12 @@ public final class UserNamespaceAllocator implements NodeResourceManager {
     }
 
     @Override
-    public Optional<Refusal> allot(Pod pod) {
+    public Optional<Rejection> allot(Pod pod) {
         try {
             namespace(pod);
             return Optional.empty();
         } catch (UncheckedIOException e) {
-            return Optional.of(new Refusal("PodFeatureUnsupported", "Pod was rejected: " + e.getMessage()));
+            return Optional.of(new Rejection("PodFeatureUnsupported", "Pod was rejected: " + e.getMessage()));
         }
     }
 
@@ -112,8 +112,8 @@ public final class UserNamespaceAllocator implements NodeResourceManager {
                     throw new IOException("the node's kernel allows no user namespaces; see user.max_user_namespaces");
                 }
                 long first = free(pool(), Set.copyOf(taken.values()));
-                PrivateFiles.createDirectory(folder);
-                PrivateFiles.write(folder.resolve(uid), first + "\n");
+                PrivateFiles.createDirectory(directory);
+                PrivateFiles.write(directory.resolve(uid), first + "\n");
                 taken.put(uid, first);
             }
             return taken.get(uid);
@@ -169,7 +169,7 @@ public final class UserNamespaceAllocator implements NodeResourceManager {
     public void release(String uid) throws IOException {
         synchronized (lock) {
             if (taken.containsKey(uid)) {
-                Files.deleteIfExists(folder.resolve(uid));
+                Files.deleteIfExists(directory.resolve(uid));
                 taken.remove(uid);
             }
         }

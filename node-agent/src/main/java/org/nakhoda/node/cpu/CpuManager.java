@@ -24,10 +24,10 @@ import org.nakhoda.node.topology.ResourceGrant;
 import org.nakhoda.node.topology.TopologyHint;
 
 /** The kubelet's CPU manager: assigns exclusive CPUs to containers until their pod ends. All other containers share those that nobody has. */
-public final class CpuManager extends CheckpointedHintProvider<CpuManager.Held> {
+public final class CpuManager extends CheckpointedHintProvider<CpuManager.CpuAllocation> {
     private static final String CPU = "cpu";
 
-    record Held(ExclusiveResourceRequest demand, Set<Integer> ids) implements ResourceGrant<Integer> {}
+    record CpuAllocation(ExclusiveResourceRequest demand, Set<Integer> ids) implements ResourceGrant<Integer> {}
 
     private final NumaTopology hardware;
     private final CpuAssignment choice;
@@ -37,7 +37,7 @@ public final class CpuManager extends CheckpointedHintProvider<CpuManager.Held> 
     /** @param reservedMillis of {@code reserved}; so many processors, rounded up, are chosen if the settings name none */
     public CpuManager(NumaTopology hardware, HardwareSettings settings, long reservedMillis, Path file)
             throws IOException {
-        super(file, Held.class);
+        super(file, CpuAllocation.class);
         this.hardware = hardware;
         this.choice = new CpuAssignment(hardware, settings.cpuManagerOptions());
         this.strict = settings.cpuManagerOptions().contains(CpuOption.STRICT_CPU_RESERVATION);
@@ -65,7 +65,10 @@ public final class CpuManager extends CheckpointedHintProvider<CpuManager.Held> 
 
     /** Empty for a container that shares. */
     public Set<Integer> of(String uid, String container) {
-        return heldBy(uid, container).stream().findFirst().map(Held::ids).orElse(Set.of());
+        return heldBy(uid, container).stream()
+                .findFirst()
+                .map(CpuAllocation::ids)
+                .orElse(Set.of());
     }
 
     /** Even under strict reservation the reserved ones serve when no others are left: a container must run somewhere. */
@@ -112,7 +115,7 @@ public final class CpuManager extends CheckpointedHintProvider<CpuManager.Held> 
             throws InsufficientResourcesException, IOException {
         int count = (int) Math.min(Integer.MAX_VALUE, demand.amount());
         Set<Integer> ids = choice.take(count, freeFor(demand.uid()), ResourceGrant.leftBy(held.of(demand.uid())), near);
-        held.add(demand.uid(), new Held(demand, ids));
+        held.add(demand.uid(), new CpuAllocation(demand, ids));
     }
 
     /** As the kernel spells them. */

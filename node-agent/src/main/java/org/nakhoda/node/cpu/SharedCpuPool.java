@@ -58,7 +58,7 @@ public final class SharedCpuPool implements NodeResourceManager, AutoCloseable {
     }
 
     @Override
-    public Optional<Refusal> allot(Pod pod) {
+    public Optional<Rejection> allot(Pod pod) {
         if (!cpus.withOwnProcessors(pod).isEmpty()) {
             cleared.put(pod.getMetadata().getUid(), false);
             soon();

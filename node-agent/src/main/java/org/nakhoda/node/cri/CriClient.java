@@ -39,10 +39,10 @@ public final class CriClient implements AutoCloseable {
 
     /** @param executor runs what answers to calls; it must have a free thread at any time */
     public CriClient(Path socket, ExecutorService executor, OperationMetrics activity) {
-        CriMetricsInterceptor tally = new CriMetricsInterceptor(activity);
+        CriMetricsInterceptor counters = new CriMetricsInterceptor(activity);
         channel = new UnixChannel(socket, executor);
-        runtime = RuntimeServiceGrpc.newBlockingStub(channel.channel()).withInterceptors(tally);
-        images = ImageServiceGrpc.newBlockingStub(channel.channel()).withInterceptors(tally);
+        runtime = RuntimeServiceGrpc.newBlockingStub(channel.channel()).withInterceptors(counters);
+        images = ImageServiceGrpc.newBlockingStub(channel.channel()).withInterceptors(counters);
     }
 
     /** For who does not ask how many calls there have been. */

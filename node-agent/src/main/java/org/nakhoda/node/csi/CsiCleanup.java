@@ -16,14 +16,14 @@ import org.slf4j.LoggerFactory;
 /** Takes drivers' volumes off a node whose agent has ended. */
 public final class CsiCleanup {
     private static final Logger LOG = LoggerFactory.getLogger(CsiCleanup.class);
-    private static final Duration PATIENCE = Duration.ofSeconds(15);
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     private final VolumePublicationStore publications;
-    private final CsiMountPaths folder;
+    private final CsiMountPaths directory;
 
     public CsiCleanup(Path kubeletDir, PodFiles files) throws IOException {
         publications = new VolumePublicationStore(files.csi());
-        folder = new CsiMountPaths(kubeletDir, files.csi());
+        directory = new CsiMountPaths(kubeletDir, files.csi());
     }
 
     /** The uids of the pods that have such volumes. */
@@ -40,8 +40,7 @@ public final class CsiCleanup {
                 if (publication.phase() == Phase.WANTED) {
                     unpublisher.forget(publication);
                 } else if (!silent.contains(publication.endpoint())) {
-                    try (CsiNodeClient driver =
-                            new CsiNodeClient(Path.of(publication.endpoint()), executor, PATIENCE)) {
+                    try (CsiNodeClient driver = new CsiNodeClient(Path.of(publication.endpoint()), executor, TIMEOUT)) {
                         unpublisher.undo(publication, driver);
                     }
                 }
@@ -68,6 +67,6 @@ public final class CsiCleanup {
                 }
             }
         }
-        folder.unshare();
+        directory.unshare();
     }
 }

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 /** The CSI drivers that are registered on this node. */
 final class CsiDriverRegistry implements PluginHandler, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CsiDriverRegistry.class);
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final Pattern VERSION_ONE = Pattern.compile("v?1(\\..*)?");
 
     private final Map<String, Registered> registered = new ConcurrentHashMap<>();
@@ -69,7 +69,7 @@ final class CsiDriverRegistry implements PluginHandler, AutoCloseable {
             throw new PluginRegistrationException(
                     "the driver supports the CSI versions " + plugin.versions() + ", but this node requires 1.x");
         }
-        CsiNodeClient driver = new CsiNodeClient(plugin.endpoint(), executor, PATIENCE);
+        CsiNodeClient driver = new CsiNodeClient(plugin.endpoint(), executor, TIMEOUT);
         try {
             list(plugin.name(), driver);
         } catch (IOException | KubernetesClientException e) {

@@ -29,13 +29,13 @@ final class CsiNodeClient implements AutoCloseable {
 
     private final Path endpoint;
     private final UnixChannel channel;
-    private final Duration patience;
+    private final Duration timeout;
 
-    /** @param patience for a call that changes something */
-    CsiNodeClient(Path endpoint, ExecutorService executor, Duration patience) {
+    /** @param timeout for a call that changes something */
+    CsiNodeClient(Path endpoint, ExecutorService executor, Duration timeout) {
         this.endpoint = endpoint;
         this.channel = new UnixChannel(endpoint, executor);
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     Path endpoint() {
@@ -43,7 +43,7 @@ final class CsiNodeClient implements AutoCloseable {
     }
 
     NodeGetInfoResponse info() throws CsiDriverException {
-        return call("NodeGetInfo", patience, node -> node.nodeGetInfo(NodeGetInfoRequest.getDefaultInstance()));
+        return call("NodeGetInfo", timeout, node -> node.nodeGetInfo(NodeGetInfoRequest.getDefaultInstance()));
     }
 
     Set<Ability> abilities() throws CsiDriverException {
@@ -58,15 +58,15 @@ final class CsiNodeClient implements AutoCloseable {
     }
 
     void stage(NodeStageVolumeRequest request) throws CsiDriverException {
-        call("NodeStageVolume", patience, node -> node.nodeStageVolume(request));
+        call("NodeStageVolume", timeout, node -> node.nodeStageVolume(request));
     }
 
     void publish(NodePublishVolumeRequest request) throws CsiDriverException {
-        call("NodePublishVolume", patience, node -> node.nodePublishVolume(request));
+        call("NodePublishVolume", timeout, node -> node.nodePublishVolume(request));
     }
 
     void expand(NodeExpandVolumeRequest request) throws CsiDriverException {
-        call("NodeExpandVolume", patience, node -> node.nodeExpandVolume(request));
+        call("NodeExpandVolume", timeout, node -> node.nodeExpandVolume(request));
     }
 
     void unpublish(VolumePublication publication) throws CsiDriverException {
@@ -98,7 +98,7 @@ final class CsiNodeClient implements AutoCloseable {
     /** Of a volume that the driver does not know there is nothing to undo; the caller sees whether it is still mounted. */
     private void undo(String name, Function<NodeGrpc.NodeBlockingStub, ?> call) throws CsiDriverException {
         try {
-            call(name, patience, call);
+            call(name, timeout, call);
         } catch (CsiDriverException e) {
             if (!e.isNotFound()) {
                 throw e;

@@ -19,7 +19,7 @@ import org.nakhoda.client.volume.CsiVolumeId;
 import org.nakhoda.node.cri.CriException;
 import org.nakhoda.node.cri.v1.ContainerState;
 import org.nakhoda.node.csi.VolumePublication.Phase;
-import org.nakhoda.node.resourcemanager.NodeResourceManager.Refusal;
+import org.nakhoda.node.resourcemanager.NodeResourceManager.Rejection;
 import org.nakhoda.node.runtime.RuntimeLabels;
 import org.nakhoda.node.volume.VolumeException;
 import org.slf4j.Logger;
@@ -37,8 +37,8 @@ final class CsiVolumeReconciler implements AutoCloseable {
     private static final Duration LONG_WAIT = Duration.ofMinutes(2);
     private static final int WORKERS = 32;
 
-    private final Map<VolumePublication.Key, Wish> wishes = new ConcurrentHashMap<>();
-    private final CsiVolumes.Means means;
+    private final Map<VolumePublication.Key, DesiredState> wishes = new ConcurrentHashMap<>();
+    private final CsiVolumes.Dependencies dependencies;
     private final VolumePublicationStore publications;
     private final NodeAttachmentTracker attachments;
     private final CsiDriverRegistry drivers;
@@ -55,7 +55,7 @@ final class CsiVolumeReconciler implements AutoCloseable {
     }
 
     /** What is wanted for a publication. One that was read from the disk has none until its pod is heard of. */
-    private static final class Wish {
+    private static final class DesiredState {
         private final CompletableFuture<Void> gone = new CompletableFuture<>();
         private volatile Goal goal = Goal.KEEP;
         private volatile Optional<Pod> pod = Optional.empty();
@@ -71,18 +71,18 @@ final class CsiVolumeReconciler implements AutoCloseable {
     }
 
     CsiVolumeReconciler(
-            CsiVolumes.Means means,
+            CsiVolumes.Dependencies dependencies,
             VolumePublicationStore publications,
             NodeAttachmentTracker attachments,
             CsiDriverRegistry drivers,
             VolumePublisher publisher) {
-        this.means = means;
+        this.dependencies = dependencies;
         this.publications = publications;
         this.attachments = attachments;
         this.drivers = drivers;
         this.publisher = publisher;
         this.unpublisher = new VolumeUnpublisher(publications);
-        this.runner = ControllerRunner.<CsiVolumeId>named("csi-volumes", this::turn, means.executor())
+        this.runner = ControllerRunner.<CsiVolumeId>named("csi-volumes", this::turn, dependencies.executor())
                 .workers(WORKERS)
                 .queue(() -> new WorkQueue<>(BACKOFF))
                 .build();
@@ -91,26 +91,26 @@ final class CsiVolumeReconciler implements AutoCloseable {
 
     /** Has it published, or looked after if it is. */
     void keep(Pod pod, VolumePublication publication) {
-        Wish wish = wish(publication, Goal.KEEP);
-        wish.pod = Optional.of(pod);
-        wish.visitDue = true;
+        DesiredState request = wish(publication, Goal.KEEP);
+        request.pod = Optional.of(pod);
+        request.visitDue = true;
         runner.add(publication.id());
     }
 
     /** @return completes when nothing of it is left; at once for what was abandoned, for which no pod's object waits */
     CompletableFuture<Void> release(VolumePublication publication) {
-        Wish known = wishes.get(publication.key());
+        DesiredState known = wishes.get(publication.key());
         if (known != null && known.goal == Goal.ABANDON) {
             return CompletableFuture.completedFuture(null);
         }
-        Wish wish = wish(publication, Goal.RELEASE);
+        DesiredState request = wish(publication, Goal.RELEASE);
         if (publications.get(publication.key()).isEmpty()) {
             // the loop has finished meanwhile
             wishes.remove(publication.key());
             return CompletableFuture.completedFuture(null);
         }
         runner.add(publication.id());
-        return wish.gone;
+        return request.gone;
     }
 
     void abandon(VolumePublication publication) {
@@ -120,30 +120,30 @@ final class CsiVolumeReconciler implements AutoCloseable {
 
     void driverArrived(String name) {
         for (VolumePublication publication : publications.all()) {
-            Wish wish = wishes.get(publication.key());
-            if (wish != null && publication.id().driver().equals(name)) {
-                wish.news = true;
+            DesiredState request = wishes.get(publication.key());
+            if (request != null && publication.id().driver().equals(name)) {
+                request.news = true;
                 runner.add(publication.id());
             }
         }
     }
 
-    private Wish wish(VolumePublication publication, Goal goal) {
-        Wish wish = wishes.computeIfAbsent(publication.key(), key -> new Wish());
-        if (wish.goal != goal) {
-            wish.goal = goal;
-            wish.news = true;
+    private DesiredState wish(VolumePublication publication, Goal goal) {
+        DesiredState request = wishes.computeIfAbsent(publication.key(), key -> new DesiredState());
+        if (request.goal != goal) {
+            request.goal = goal;
+            request.news = true;
         }
-        return wish;
+        return request;
     }
 
     private Result turn(CsiVolumeId volume) {
         Result result = Result.done();
         int before = publications.ofVolume(volume).size();
         for (VolumePublication publication : publications.ofVolume(volume)) {
-            Wish wish = wishes.get(publication.key());
-            if (wish != null) {
-                result = result.orSooner(attempt(publication, wish));
+            DesiredState request = wishes.get(publication.key());
+            if (request != null) {
+                result = result.orSooner(attempt(publication, request));
             }
         }
         List<VolumePublication> left = publications.ofVolume(volume);
@@ -154,77 +154,80 @@ final class CsiVolumeReconciler implements AutoCloseable {
             // who waits for a volume that is for one pod may have it now
             left.stream()
                     .flatMap(other -> Stream.ofNullable(wishes.get(other.key())))
-                    .forEach(wish -> wish.news = true);
+                    .forEach(request -> request.news = true);
             return left.isEmpty() ? result : Result.after(LOOK_AGAIN);
         }
         return result;
     }
 
-    private Result attempt(VolumePublication publication, Wish wish) {
-        Instant now = means.clock().instant();
-        if (wish.news) {
-            wish.news = false;
-            wish.failures = 0;
-        } else if (wish.failures > 0 && now.isBefore(wish.notBefore)) {
-            return Result.after(Duration.between(now, wish.notBefore));
+    private Result attempt(VolumePublication publication, DesiredState request) {
+        Instant now = dependencies.clock().instant();
+        if (request.news) {
+            request.news = false;
+            request.failures = 0;
+        } else if (request.failures > 0 && now.isBefore(request.notBefore)) {
+            return Result.after(Duration.between(now, request.notBefore));
         }
-        boolean keep = wish.goal == Goal.KEEP;
+        boolean keep = request.goal == Goal.KEEP;
         try {
-            return keep ? provide(publication, wish, now) : remove(publication, wish);
+            return keep ? provide(publication, request, now) : remove(publication, request);
         } catch (IOException | VolumeException | KubernetesClientException | CriException e) {
             String message = (keep ? "MountVolume.SetUp" : "UnmountVolume.TearDown") + " failed for volume \""
                     + publication.subject().name() + "\" : " + e.getMessage();
-            wish.pod.ifPresent(pod -> means.events().warning(pod, "", keep ? "FailedMount" : "FailedUnmount", message));
-            if (wish.failures == 0) {
+            request.pod.ifPresent(
+                    pod -> dependencies.events().warning(pod, "", keep ? "FailedMount" : "FailedUnmount", message));
+            if (request.failures == 0) {
                 LOG.warn(
                         "Failed to reconcile a CSI volume of pod {}, retrying: {}",
                         publication.subject().podUid(),
                         message);
             }
-            return backOff(wish);
+            return backOff(request);
         }
     }
 
-    private Result backOff(Wish wish) {
-        Duration delay = BACKOFF.delay(Math.min(10, wish.failures++));
-        wish.notBefore = means.clock().instant().plus(delay);
+    private Result backOff(DesiredState request) {
+        Duration delay = BACKOFF.delay(Math.min(10, request.failures++));
+        request.notBefore = dependencies.clock().instant().plus(delay);
         return Result.after(delay);
     }
 
-    private Result provide(VolumePublication publication, Wish wish, Instant now) throws IOException, VolumeException {
-        if (wish.pod.isEmpty()) {
+    private Result provide(VolumePublication publication, DesiredState request, Instant now)
+            throws IOException, VolumeException {
+        if (request.pod.isEmpty()) {
             return Result.done();
         }
-        Pod pod = wish.pod.get();
+        Pod pod = request.pod.get();
         if (publication.usable()) {
             // a driver that is away, as all are when the agent starts, takes nothing from the pod; its arrival brings a
             // turn
-            return wish.visitDue && drivers.has(publication.id().driver())
-                    ? visit(pod, publication, wish, now)
+            return request.visitDue && drivers.has(publication.id().driver())
+                    ? visit(pod, publication, request, now)
                     : Result.done();
         }
         // between the pod's turns only the cache is watched
-        boolean watching = wish.waitingSince.isPresent() && !wish.visitDue;
-        wish.visitDue = false;
+        boolean watching = request.waitingSince.isPresent() && !request.visitDue;
+        request.visitDue = false;
         if ((watching && publisher.awaitsAttachment(publication))
                 || !publisher.publish(
                         pod, publication, drivers.named(publication.id().driver()))) {
-            return awaitAttachment(pod, publication, wish, now);
+            return awaitAttachment(pod, publication, request, now);
         }
-        wish.failures = 0;
-        wish.waitingSince = Optional.empty();
-        wish.visitedAt = means.clock().instant();
-        means.wake().accept(publication.subject().podUid());
+        request.failures = 0;
+        request.waitingSince = Optional.empty();
+        request.visitedAt = dependencies.clock().instant();
+        dependencies.wake().accept(publication.subject().podUid());
         return Result.done();
     }
 
-    private Result awaitAttachment(Pod pod, VolumePublication publication, Wish wish, Instant now) {
-        Instant since = wish.waitingSince.orElse(now);
+    private Result awaitAttachment(Pod pod, VolumePublication publication, DesiredState request, Instant now) {
+        Instant since = request.waitingSince.orElse(now);
         if (!now.isBefore(since.plus(LONG_WAIT))) {
             if (givesUp(publication)) {
                 return Result.done();
             }
-            means.events()
+            dependencies
+                    .events()
                     .warning(
                             pod,
                             "",
@@ -232,10 +235,10 @@ final class CsiVolumeReconciler implements AutoCloseable {
                             "Unable to attach or mount volumes: volume \""
                                     + publication.subject().name()
                                     + "\" is not attached to this node; see VolumeAttachment "
-                                    + publication.id().attachmentName(means.nodeName()));
+                                    + publication.id().attachmentName(dependencies.nodeName()));
             since = now;
         }
-        wish.waitingSince = Optional.of(since);
+        request.waitingSince = Optional.of(since);
         return Result.after(LOOK_AGAIN);
     }
 
@@ -248,10 +251,11 @@ final class CsiVolumeReconciler implements AutoCloseable {
         Optional<String> lack = drivers.limitPeriod(driver).flatMap(any -> attachments.lackOfSlots(publication.id()));
         lack.ifPresent(words -> {
             drivers.refreshLimit(driver);
-            means.fail()
+            dependencies
+                    .fail()
                     .accept(
                             publication.subject().podUid(),
-                            new Refusal(
+                            new Rejection(
                                     "VolumeAttachmentLimitExceeded",
                                     "Pod was rejected: Node has reached its volume attachment limit, and volume \""
                                             + publication.subject().name() + "\" is not attached: " + words));
@@ -260,24 +264,24 @@ final class CsiVolumeReconciler implements AutoCloseable {
     }
 
     /** As often as the pod has a turn, which is once a minute at least. */
-    private Result visit(Pod pod, VolumePublication publication, Wish wish, Instant now)
+    private Result visit(Pod pod, VolumePublication publication, DesiredState request, Instant now)
             throws IOException, VolumeException {
-        Instant due = wish.visitedAt.plus(BETWEEN_VISITS);
+        Instant due = request.visitedAt.plus(BETWEEN_VISITS);
         if (now.isBefore(due)) {
             return Result.after(Duration.between(now, due));
         }
-        wish.visitedAt = now;
+        request.visitedAt = now;
         if (!publisher.tend(pod, publication, drivers.named(publication.id().driver()))) {
-            return backOff(wish);
+            return backOff(request);
         }
-        wish.visitDue = false;
-        wish.failures = 0;
+        request.visitDue = false;
+        request.failures = 0;
         return Result.done();
     }
 
-    private Result remove(VolumePublication publication, Wish wish) throws IOException, VolumeException {
+    private Result remove(VolumePublication publication, DesiredState request) throws IOException, VolumeException {
         String uid = publication.subject().podUid();
-        if (wish.goal == Goal.ABANDON && runs(uid)) {
+        if (request.goal == Goal.ABANDON && runs(uid)) {
             // a container keeps its own mount, and would write to a disk that is being detached
             return Result.after(Duration.ofSeconds(1));
         }
@@ -287,13 +291,13 @@ final class CsiVolumeReconciler implements AutoCloseable {
             unpublisher.undo(publication, drivers.named(publication.id().driver()));
         }
         wishes.remove(publication.key());
-        wish.gone.complete(null);
-        means.wake().accept(uid);
+        request.gone.complete(null);
+        dependencies.wake().accept(uid);
         return Result.done();
     }
 
     private boolean runs(String podUid) {
-        return means.cri().listContainers(Map.of(RuntimeLabels.POD_UID, podUid)).stream()
+        return dependencies.cri().listContainers(Map.of(RuntimeLabels.POD_UID, podUid)).stream()
                 .anyMatch(container -> container.getState() == ContainerState.CONTAINER_RUNNING);
     }
 

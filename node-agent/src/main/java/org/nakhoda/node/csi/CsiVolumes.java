@@ -58,8 +58,8 @@ public final class CsiVolumes implements NodeResourceManager, CsiMountedVolumes,
     private static final Duration BRIEFLY = Duration.ofSeconds(1);
 
     private final AtomicBoolean settling = new AtomicBoolean();
-    private final Means means;
-    private final CsiMountPaths folder;
+    private final Dependencies dependencies;
+    private final CsiMountPaths directory;
     private final VolumePublicationStore publications;
     private final NodeAttachmentTracker attachments;
     private final CsiNodeUpdater listing;
@@ -71,7 +71,7 @@ public final class CsiVolumes implements NodeResourceManager, CsiMountedVolumes,
      * @param wake gives the pod with this uid a turn
      * @param fail ends the pod with this uid
      */
-    public record Means(
+    public record Dependencies(
             String nodeName,
             Path kubeletDir,
             PodFiles files,
@@ -81,30 +81,31 @@ public final class CsiVolumes implements NodeResourceManager, CsiMountedVolumes,
             Supplier<Optional<Node>> node,
             PodEvents events,
             Consumer<String> wake,
-            BiConsumer<String, Refusal> fail,
+            BiConsumer<String, Rejection> fail,
             ExecutorService executor,
             ScheduledExecutorService timer,
             InstantSource clock) {}
 
-    public CsiVolumes(Means means) throws IOException {
-        this.means = means;
-        folder = new CsiMountPaths(means.kubeletDir, means.files.csi());
-        folder.create();
-        publications = new VolumePublicationStore(means.files.csi());
-        attachments = new NodeAttachmentTracker(means.client, means.node, publications);
-        listing = new CsiNodeUpdater(means.client, means.nodeName);
-        drivers = new CsiDriverRegistry(listing, means.objects, means.executor, means.clock, this::driverArrived);
+    public CsiVolumes(Dependencies dependencies) throws IOException {
+        this.dependencies = dependencies;
+        directory = new CsiMountPaths(dependencies.kubeletDir, dependencies.files.csi());
+        directory.create();
+        publications = new VolumePublicationStore(dependencies.files.csi());
+        attachments = new NodeAttachmentTracker(dependencies.client, dependencies.node, publications);
+        listing = new CsiNodeUpdater(dependencies.client, dependencies.nodeName);
+        drivers = new CsiDriverRegistry(
+                listing, dependencies.objects, dependencies.executor, dependencies.clock, this::driverArrived);
         loops = new CsiVolumeReconciler(
-                means,
+                dependencies,
                 publications,
                 attachments,
                 drivers,
-                new VolumePublisher(means, folder, publications, attachments));
+                new VolumePublisher(dependencies, directory, publications, attachments));
     }
 
     /** Lets mounts pass between the host and pods that have the kubelet's directory. To be called before anything is mounted there. */
     public void shareKubeletDirectory() throws IOException {
-        folder.share();
+        directory.share();
     }
 
     public PluginHandler registrar() {
@@ -128,7 +129,7 @@ public final class CsiVolumes implements NodeResourceManager, CsiMountedVolumes,
             }
             return ready;
         } catch (IOException e) {
-            means.events.warning(
+            dependencies.events.warning(
                     pod, "", "FailedMount", "failed to prepare the node for CSI volumes: " + e.getMessage());
             return false;
         }
@@ -141,16 +142,17 @@ public final class CsiVolumes implements NodeResourceManager, CsiMountedVolumes,
         }
         Optional<VolumePublication> known = find(pod, volume.getName());
         if (known.isPresent()
-                || Files.isSymbolicLink(means.files.claimed(pod.getMetadata().getUid(), volume.getName()))) {
+                || Files.isSymbolicLink(
+                        dependencies.files.claimed(pod.getMetadata().getUid(), volume.getName()))) {
             return known;
         }
         try {
             Optional<VolumeRequest> order = VolumeRequest.of(
-                    pod, VolumeRequest.twins(pod, volume.getName()).get(0), means.objects, means.node);
+                    pod, VolumeRequest.twins(pod, volume.getName()).get(0), dependencies.objects, dependencies.node);
             return order.isEmpty()
                     ? Optional.empty()
                     : Optional.of(publications.put(
-                            VolumePublication.wanted(order.get().subject(folder))));
+                            VolumePublication.wanted(order.get().subject(directory))));
         } catch (VolumeException | KubernetesClientException e) {
             return Optional.empty();
         }
@@ -251,8 +253,11 @@ public final class CsiVolumes implements NodeResourceManager, CsiMountedVolumes,
                 .filter(publication -> !uids.contains(publication.subject().podUid()))
                 .forEach(loops::abandon);
         // drivers that are there have registered by then
-        means.timer.scheduleWithFixedDelay(
-                () -> means.executor.execute(this::settle), SETTLE.toSeconds(), SETTLE.toSeconds(), TimeUnit.SECONDS);
+        dependencies.timer.scheduleWithFixedDelay(
+                () -> dependencies.executor.execute(this::settle),
+                SETTLE.toSeconds(),
+                SETTLE.toSeconds(),
+                TimeUnit.SECONDS);
     }
 
     /** Asks the API server only if there are drivers, or something is amiss. */
@@ -263,7 +268,7 @@ public final class CsiVolumes implements NodeResourceManager, CsiMountedVolumes,
         try {
             attachments.report();
             drivers.refreshLimits();
-            means.node.get().ifPresent(listing::settle);
+            dependencies.node.get().ifPresent(listing::settle);
         } catch (KubernetesClientException e) {
             LOG.debug("Failed to report the node's CSI drivers and volumes, retrying: {}", e.getMessage());
         } finally {

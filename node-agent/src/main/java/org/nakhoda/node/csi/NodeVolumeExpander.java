@@ -44,7 +44,7 @@ final class NodeVolumeExpander {
     private final VolumePublicationStore publications;
     private final InstantSource clock;
 
-    enum Need {
+    enum ExpansionNeed {
         NONE,
         /** The claim waits for a node. */
         FOR_CLAIM,
@@ -61,10 +61,10 @@ final class NodeVolumeExpander {
     }
 
     /** @param known the size that the volume had when this node last looked; 0 if it has not */
-    static Need need(BoundClaim bound, long known) {
+    static ExpansionNeed need(BoundClaim bound, long known) {
         PersistentVolumeClaimStatus status = bound.claim().getStatus();
         if (status == null) {
-            return Need.NONE;
+            return ExpansionNeed.NONE;
         }
         long size = size(bound);
         if (size > ResourceQuantities.of(status.getCapacity()).get(STORAGE).value()) {
@@ -73,14 +73,14 @@ final class NodeVolumeExpander {
             boolean turn = state.isEmpty()
                     ? conditions(bound.claim()).anyMatch(condition -> PENDING.equals(condition.getType()))
                     : state.equals("NodeResizePending") || state.equals(IN_PROGRESS);
-            return turn ? Need.FOR_CLAIM : Need.NONE;
+            return turn ? ExpansionNeed.FOR_CLAIM : ExpansionNeed.NONE;
         }
         Map<String, String> annotations = bound.claim().getMetadata().getAnnotations();
         boolean follows = known > 0
                 && size > known
                 && bound.volume().getSpec().getAccessModes().contains("ReadWriteMany")
                 && (annotations == null || !annotations.containsKey(NOT_REQUIRED));
-        return follows ? Need.FOR_NODE : Need.NONE;
+        return follows ? ExpansionNeed.FOR_NODE : ExpansionNeed.NONE;
     }
 
     /** @return false if it has failed, of which the pod is told */
@@ -90,8 +90,9 @@ final class NodeVolumeExpander {
         if (bound.isEmpty() || publication.subject().readOnly()) {
             return true;
         }
-        Need need = need(bound.get(), publication.bytes());
-        if (need == Need.NONE || (need == Need.FOR_NODE && !requests.abilities().contains(Ability.EXPAND_VOLUME))) {
+        ExpansionNeed need = need(bound.get(), publication.bytes());
+        if (need == ExpansionNeed.NONE
+                || (need == ExpansionNeed.FOR_NODE && !requests.abilities().contains(Ability.EXPAND_VOLUME))) {
             if (publication.bytes() == 0 && bound.get().claim().getStatus() != null) {
                 publications.put(publication.grownTo(
                         ResourceQuantities.of(bound.get().claim().getStatus().getCapacity())
@@ -103,7 +104,7 @@ final class NodeVolumeExpander {
         Pod pod = requests.order().pod();
         String named = "volume \"" + publication.subject().name() + "\"";
         try {
-            if (need == Need.FOR_CLAIM) {
+            if (need == ExpansionNeed.FOR_CLAIM) {
                 growForClaim(bound.get(), requests, publication, driver);
             } else {
                 driver.expand(requests.expand(publication, size(bound.get())));

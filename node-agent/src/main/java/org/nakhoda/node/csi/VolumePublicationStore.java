@@ -21,14 +21,14 @@ final class VolumePublicationStore {
     private static final Logger LOG = LoggerFactory.getLogger(VolumePublicationStore.class);
 
     private final Map<VolumePublication.Key, VolumePublication> all = new ConcurrentHashMap<>();
-    private final Path folder;
+    private final Path directory;
 
-    VolumePublicationStore(Path folder) throws IOException {
-        this.folder = folder;
-        if (!Files.isDirectory(folder)) {
+    VolumePublicationStore(Path directory) throws IOException {
+        this.directory = directory;
+        if (!Files.isDirectory(directory)) {
             return;
         }
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, "*.json")) {
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*.json")) {
             for (Path file : files) {
                 read(file);
             }
@@ -78,20 +78,20 @@ final class VolumePublicationStore {
 
     VolumePublication put(VolumePublication publication) throws IOException {
         if (!publication.equals(all.get(publication.key()))) {
-            Files.createDirectories(folder);
+            Files.createDirectories(directory);
             PrivateFiles.write(
-                    file(folder, publication.subject()), Json.mapper().writeValueAsBytes(publication));
+                    file(directory, publication.subject()), Json.mapper().writeValueAsBytes(publication));
             all.put(publication.key(), publication);
         }
         return publication;
     }
 
     void remove(VolumePublication publication) throws IOException {
-        Files.deleteIfExists(file(folder, publication.subject()));
+        Files.deleteIfExists(file(directory, publication.subject()));
         all.remove(publication.key());
     }
 
-    static Path file(Path folder, VolumePublication.Subject subject) {
-        return folder.resolve(PodFiles.segment(subject.podUid() + "_" + subject.volume() + ".json"));
+    static Path file(Path directory, VolumePublication.Subject subject) {
+        return directory.resolve(PodFiles.segment(subject.podUid() + "_" + subject.volume() + ".json"));
     }
 }

@@ -20,28 +20,33 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Stages and publishes a CSI volume for a pod, and maintains it there. Each step can be taken again. One call at a time for a volume. */
 final class VolumePublisher {
-    private final CsiVolumes.Means means;
-    private final CsiMountPaths folder;
+    private final CsiVolumes.Dependencies dependencies;
+    private final CsiMountPaths directory;
     private final VolumePublicationStore publications;
     private final NodeAttachmentTracker attachments;
     private final NodeVolumeExpander growth;
 
     VolumePublisher(
-            CsiVolumes.Means means,
-            CsiMountPaths folder,
+            CsiVolumes.Dependencies dependencies,
+            CsiMountPaths directory,
             VolumePublicationStore publications,
             NodeAttachmentTracker attachments) {
-        this.means = means;
-        this.folder = folder;
+        this.dependencies = dependencies;
+        this.directory = directory;
         this.publications = publications;
         this.attachments = attachments;
-        this.growth = new NodeVolumeExpander(means.client(), means.events(), publications, means.clock());
+        this.growth = new NodeVolumeExpander(
+                dependencies.client(), dependencies.events(), publications, dependencies.clock());
     }
 
     /** Whether it is known without asking anybody that {@link #publish} would have to wait. */
     boolean awaitsAttachment(VolumePublication publication) {
         return publication.attached()
-                && means.node().get().filter(publication.id()::isAttachedTo).isEmpty();
+                && dependencies
+                        .node()
+                        .get()
+                        .filter(publication.id()::isAttachedTo)
+                        .isEmpty();
     }
 
     /** @return false if the volume is not attached yet */
@@ -59,7 +64,7 @@ final class VolumePublisher {
         }
         boolean stages = !order.isInline() && requests.abilities().contains(Ability.STAGE_UNSTAGE_VOLUME);
         VolumePublication begun =
-                before.begun(stages ? folder.staging(wanted.subject()).toString() : "", driver.endpoint());
+                before.begun(stages ? directory.staging(wanted.subject()).toString() : "", driver.endpoint());
         // before anything is begun, so that a missing secret leaves nothing to undo
         Optional<NodeStageVolumeRequest> stage = stages && !isStagedForAnother(begun)
                 ? Optional.of(requests.stage(begun, attachment.get()))
@@ -115,11 +120,14 @@ final class VolumePublisher {
     private CsiRequestFactory requests(Pod pod, VolumePublication publication, CsiNodeClient driver)
             throws CsiDriverException, VolumeException {
         Volume volume = VolumeRequest.twins(pod, publication.subject().volume()).get(0);
-        VolumeRequest order = VolumeRequest.of(pod, volume, means.objects(), means.node())
-                .filter(fresh -> fresh.subject(folder).id().equals(publication.id()))
+        VolumeRequest order = VolumeRequest.of(pod, volume, dependencies.objects(), dependencies.node())
+                .filter(fresh -> fresh.subject(directory).id().equals(publication.id()))
                 .orElseThrow(() -> new VolumeException("its claim is now bound to a different volume; delete the pod"));
         return new CsiRequestFactory(
-                order, means.objects().driver(publication.id().driver()), driver.abilities(), means.objects());
+                order,
+                dependencies.objects().driver(publication.id().driver()),
+                driver.abilities(),
+                dependencies.objects());
     }
 
     private void refuseConflicts(VolumeRequest order, VolumePublication publication) throws VolumeException {
@@ -154,8 +162,8 @@ final class VolumePublisher {
                     .put("specVolID", publication.subject().name())
                     .put("volumeHandle", publication.id().handle())
                     .put("driverName", publication.id().driver())
-                    .put("nodeName", means.nodeName())
-                    .put("attachmentID", publication.id().attachmentName(means.nodeName()))
+                    .put("nodeName", dependencies.nodeName())
+                    .put("attachmentID", publication.id().attachmentName(dependencies.nodeName()))
                     .put("volumeLifecycleMode", order.isInline() ? "Ephemeral" : "Persistent");
             Files.write(publication.target().resolveSibling(VolumeUnpublisher.DESCRIPTION), Json.bytes(data));
         }
@@ -166,7 +174,8 @@ final class VolumePublisher {
         Optional<Long> group = requests.order().groupToGive(requests.driver(), requests.abilities());
         if (group.isPresent() && !FsGroupOwnership.isSkippedByPolicy(pod, root, group.get())) {
             FsGroupOwnership.give(root, group.get())
-                    .ifPresent(warning -> means.events().warning(pod, "", FsGroupOwnership.EVENT_REASON, warning));
+                    .ifPresent(
+                            warning -> dependencies.events().warning(pod, "", FsGroupOwnership.EVENT_REASON, warning));
         }
     }
 }

@@ -86,7 +86,7 @@ record VolumeRequest(Pod pod, Volume volume, Optional<BoundClaim> bound, CSIPers
                 .toList();
     }
 
-    VolumePublication.Subject subject(CsiMountPaths folder) {
+    VolumePublication.Subject subject(CsiMountPaths directory) {
         String uid = pod.getMetadata().getUid();
         String name = bound.map(claim -> claim.volume().getMetadata().getName()).orElse(volume.getName());
         return new VolumePublication.Subject(
@@ -96,7 +96,7 @@ record VolumeRequest(Pod pod, Volume volume, Optional<BoundClaim> bound, CSIPers
                 name,
                 isBlock(),
                 isReadOnly(),
-                folder.target(uid, name, isBlock()).toString());
+                directory.target(uid, name, isBlock()).toString());
     }
 
     boolean isInline() {

@@ -41,13 +41,14 @@ public final class DeviceInventory implements PluginHandler, AutoCloseable {
             "(?!requests\\.|([^/]*\\.)?kubernetes\\.io/)[a-z0-9]([-a-z0-9.]{0,242}[a-z0-9])?/[A-Za-z0-9]([-\\w.]{0,61}[A-Za-z0-9])?");
 
     /** @param link empty while the plugin is away, which it is {@code since} */
-    private record Stock(Optional<DevicePluginClient> link, List<PluginDevice> devices, int capacity, Instant since) {}
+    private record ResourceState(
+            Optional<DevicePluginClient> link, List<PluginDevice> devices, int capacity, Instant since) {}
 
-    record Counted(int capacity) {}
+    record SavedCapacity(int capacity) {}
 
-    private final Map<String, Stock> stocks = new ConcurrentHashMap<>();
+    private final Map<String, ResourceState> stocks = new ConcurrentHashMap<>();
     private final Object lock = new Object();
-    private final AllocationCheckpoint<Counted> counts;
+    private final AllocationCheckpoint<SavedCapacity> counts;
     private final ExecutorService executor;
     private final InstantSource clock;
     private final List<Consumer<String>> listeners = new CopyOnWriteArrayList<>();
@@ -55,10 +56,11 @@ public final class DeviceInventory implements PluginHandler, AutoCloseable {
     public DeviceInventory(Path file, ExecutorService executor, InstantSource clock) throws IOException {
         this.executor = executor;
         this.clock = clock;
-        this.counts = new AllocationCheckpoint<>(file, Counted.class);
+        this.counts = new AllocationCheckpoint<>(file, SavedCapacity.class);
         counts.byHolder()
                 .forEach((resource, counted) -> stocks.put(
-                        resource, new Stock(Optional.empty(), List.of(), counted.get(0).capacity, clock.instant())));
+                        resource,
+                        new ResourceState(Optional.empty(), List.of(), counted.get(0).capacity, clock.instant())));
     }
 
     /** @param listener gets the name of a resource whose devices or their health may have changed */
@@ -86,9 +88,10 @@ public final class DeviceInventory implements PluginHandler, AutoCloseable {
         }
         Optional<DevicePluginClient> former;
         synchronized (lock) {
-            Stock old = stocks.getOrDefault(resource, new Stock(Optional.empty(), List.of(), 0, clock.instant()));
+            ResourceState old =
+                    stocks.getOrDefault(resource, new ResourceState(Optional.empty(), List.of(), 0, clock.instant()));
             former = old.link;
-            stocks.put(resource, new Stock(Optional.of(link), old.devices, old.capacity, clock.instant()));
+            stocks.put(resource, new ResourceState(Optional.of(link), old.devices, old.capacity, clock.instant()));
         }
         former.ifPresent(DevicePluginClient::close);
         link.watch(devices -> listed(resource, link, devices), () -> ended(resource, link));
@@ -101,13 +104,13 @@ public final class DeviceInventory implements PluginHandler, AutoCloseable {
 
     private void listed(String resource, DevicePluginClient link, List<PluginDevice> devices) {
         synchronized (lock) {
-            Stock old = stocks.get(resource);
+            ResourceState old = stocks.get(resource);
             // some plugins repeat their list every few seconds
             if (!old.link.equals(Optional.of(link))
                     || (old.devices.equals(devices) && old.capacity == devices.size())) {
                 return;
             }
-            Counted count = new Counted(devices.size());
+            SavedCapacity count = new SavedCapacity(devices.size());
             try {
                 if (!counts.of(resource).contains(count)) {
                     counts.put(resource, count, any -> true);
@@ -115,7 +118,7 @@ public final class DeviceInventory implements PluginHandler, AutoCloseable {
             } catch (IOException e) {
                 LOG.warn("Failed to record the devices of {}: {}", resource, e.toString());
             }
-            stocks.put(resource, new Stock(Optional.of(link), devices, devices.size(), clock.instant()));
+            stocks.put(resource, new ResourceState(Optional.of(link), devices, devices.size(), clock.instant()));
         }
         listeners.forEach(listener -> listener.accept(resource));
     }
@@ -126,7 +129,8 @@ public final class DeviceInventory implements PluginHandler, AutoCloseable {
                 return;
             }
             stocks.put(
-                    resource, new Stock(Optional.empty(), List.of(), stocks.get(resource).capacity, clock.instant()));
+                    resource,
+                    new ResourceState(Optional.empty(), List.of(), stocks.get(resource).capacity, clock.instant()));
         }
         LOG.warn("Device plugin for {} disconnected", resource);
         link.close();
@@ -138,12 +142,14 @@ public final class DeviceInventory implements PluginHandler, AutoCloseable {
     }
 
     Optional<DevicePluginClient> link(String resource) {
-        return Optional.ofNullable(stocks.get(resource)).flatMap(Stock::link);
+        return Optional.ofNullable(stocks.get(resource)).flatMap(ResourceState::link);
     }
 
     /** None while the plugin is away. */
     public List<PluginDevice> devices(String resource) {
-        return Optional.ofNullable(stocks.get(resource)).map(Stock::devices).orElse(List.of());
+        return Optional.ofNullable(stocks.get(resource))
+                .map(ResourceState::devices)
+                .orElse(List.of());
     }
 
     public Set<String> resources() {
@@ -176,11 +182,11 @@ public final class DeviceInventory implements PluginHandler, AutoCloseable {
 
     @Override
     public void close() {
-        List<Stock> all;
+        List<ResourceState> all;
         synchronized (lock) {
             all = List.copyOf(stocks.values());
-            stocks.replaceAll(
-                    (resource, stock) -> new Stock(Optional.empty(), stock.devices, stock.capacity, clock.instant()));
+            stocks.replaceAll((resource, stock) ->
+                    new ResourceState(Optional.empty(), stock.devices, stock.capacity, clock.instant()));
         }
         all.forEach(stock -> stock.link.ifPresent(DevicePluginClient::close));
     }

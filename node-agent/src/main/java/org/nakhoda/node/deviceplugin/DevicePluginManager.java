@@ -37,12 +37,13 @@ import org.nakhoda.node.topology.TopologyHint;
  * The kubelet's device manager: assigns plugins' devices to containers until their pod ends. A plugin's answer is kept, so that a container
  * can start again while the plugin is away; but not over a boot of the machine, which undoes what the plugin had prepared.
  */
-public final class DevicePluginManager extends CheckpointedHintProvider<DevicePluginManager.Held> {
+public final class DevicePluginManager extends CheckpointedHintProvider<DevicePluginManager.DeviceAllocation> {
     /**
      * @param answer of Allocate, in base 64
      * @param boot the machine's, when that was given
      */
-    record Held(ExclusiveResourceRequest demand, Set<String> ids, String answer, boolean preStart, String boot)
+    record DeviceAllocation(
+            ExclusiveResourceRequest demand, Set<String> ids, String answer, boolean preStart, String boot)
             implements ResourceGrant<String> {
         boolean isOf(String resource) {
             return demand.resource().equals(resource);
@@ -55,7 +56,7 @@ public final class DevicePluginManager extends CheckpointedHintProvider<DevicePl
     /** @param wake gets the uids of the pods whose devices' health may have changed */
     public DevicePluginManager(DeviceInventory inventory, Path file, String boot, Consumer<String> wake)
             throws IOException {
-        super(file, Held.class);
+        super(file, DeviceAllocation.class);
         this.inventory = inventory;
         this.boot = boot;
         inventory.onChange(
@@ -118,10 +119,10 @@ public final class DevicePluginManager extends CheckpointedHintProvider<DevicePl
         }
     }
 
-    private Held allocate(DevicePluginClient link, ExclusiveResourceRequest demand, Set<String> ids)
+    private DeviceAllocation allocate(DevicePluginClient link, ExclusiveResourceRequest demand, Set<String> ids)
             throws IOException {
         String answer = Base64.getEncoder().encodeToString(link.allocate(ids).toByteArray());
-        Held given = new Held(demand, ids, answer, link.wantsPreStart(), boot);
+        DeviceAllocation given = new DeviceAllocation(demand, ids, answer, link.wantsPreStart(), boot);
         held.put(demand.uid(), given, old -> old.demand.equals(demand));
         return given;
     }
@@ -136,7 +137,7 @@ public final class DevicePluginManager extends CheckpointedHintProvider<DevicePl
 
     @Override
     public void equip(Pod pod, Container container, ContainerConfig.Builder config) throws ResourceAllocationException {
-        for (Held one : heldBy(pod.getMetadata().getUid(), container.getName())) {
+        for (DeviceAllocation one : heldBy(pod.getMetadata().getUid(), container.getName())) {
             try {
                 add(ContainerAllocateResponse.parseFrom(Base64.getDecoder().decode(readied(one).answer)), config);
             } catch (StatusRuntimeException | IOException e) {
@@ -145,7 +146,7 @@ public final class DevicePluginManager extends CheckpointedHintProvider<DevicePl
         }
     }
 
-    private Held readied(Held one) throws ResourceAllocationException, IOException {
+    private DeviceAllocation readied(DeviceAllocation one) throws ResourceAllocationException, IOException {
         boolean fresh = one.boot.equals(boot);
         if (fresh && !one.preStart) {
             return one;
@@ -153,7 +154,7 @@ public final class DevicePluginManager extends CheckpointedHintProvider<DevicePl
         DevicePluginClient link = inventory
                 .link(one.demand.resource())
                 .orElseThrow(() -> new ResourceAllocationException("devices are not ready due to " + away(one.demand)));
-        Held ready = fresh ? one : allocate(link, one.demand, one.ids);
+        DeviceAllocation ready = fresh ? one : allocate(link, one.demand, one.ids);
         if (link.wantsPreStart()) {
             link.preStart(ready.ids);
         }
@@ -180,7 +181,7 @@ public final class DevicePluginManager extends CheckpointedHintProvider<DevicePl
 
     @Override
     public void report(Pod pod, PodStatus status) {
-        for (Held one : held.of(pod.getMetadata().getUid())) {
+        for (DeviceAllocation one : held.of(pod.getMetadata().getUid())) {
             Map<String, Boolean> healthy = inventory.devices(one.demand.resource()).stream()
                     .collect(Collectors.toMap(PluginDevice::id, PluginDevice::healthy));
             List<ResourceHealth> health = one.ids.stream()

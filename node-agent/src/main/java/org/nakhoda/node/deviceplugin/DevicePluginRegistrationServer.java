@@ -21,11 +21,11 @@ import org.slf4j.LoggerFactory;
 public final class DevicePluginRegistrationServer extends RegistrationGrpc.RegistrationImplBase {
     private static final Logger LOG = LoggerFactory.getLogger(DevicePluginRegistrationServer.class);
 
-    private final Path folder;
+    private final Path directory;
     private final DeviceInventory inventory;
 
-    private DevicePluginRegistrationServer(Path folder, DeviceInventory inventory) {
-        this.folder = folder;
+    private DevicePluginRegistrationServer(Path directory, DeviceInventory inventory) {
+        this.directory = directory;
         this.inventory = inventory;
     }
 
@@ -37,16 +37,16 @@ public final class DevicePluginRegistrationServer extends RegistrationGrpc.Regis
     public static UnixServer open(Path kubeletDir, DeviceInventory inventory, ExecutorService executor)
             throws IOException {
         Path socket = socket(kubeletDir);
-        Path folder = Files.createDirectories(socket.getParent());
+        Path directory = Files.createDirectories(socket.getParent());
         UnixServer.requireUnused(socket);
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
             for (Path file : files) {
                 if (isSocket(file)) {
                     Files.deleteIfExists(file);
                 }
             }
         }
-        return new UnixServer(socket, executor, new DevicePluginRegistrationServer(folder, inventory));
+        return new UnixServer(socket, executor, new DevicePluginRegistrationServer(directory, inventory));
     }
 
     private static boolean isSocket(Path file) {
@@ -54,25 +54,25 @@ public final class DevicePluginRegistrationServer extends RegistrationGrpc.Regis
     }
 
     @Override
-    public void register(RegisterRequest request, StreamObserver<Empty> answer) {
+    public void register(RegisterRequest request, StreamObserver<Empty> response) {
         try {
             inventory.register(new RegisteredPlugin(
                     request.getResourceName(), endpoint(request.getEndpoint()), List.of(request.getVersion())));
             LOG.info("Registered the device plugin for {}", request.getResourceName());
-            answer.onNext(Empty.getDefaultInstance());
-            answer.onCompleted();
+            response.onNext(Empty.getDefaultInstance());
+            response.onCompleted();
         } catch (PluginRegistrationException e) {
             LOG.warn("Rejected the device plugin for {}: {}", request.getResourceName(), e.getMessage());
-            answer.onError(
+            response.onError(
                     Status.INVALID_ARGUMENT.withDescription(e.getMessage()).asRuntimeException());
         }
     }
 
     private Path endpoint(String name) throws PluginRegistrationException {
-        Path socket = Path.of(folder.toString(), name.replace('\0', '?')).normalize();
-        if (!socket.startsWith(folder.normalize()) || Files.isDirectory(socket)) {
+        Path socket = Path.of(directory.toString(), name.replace('\0', '?')).normalize();
+        if (!socket.startsWith(directory.normalize()) || Files.isDirectory(socket)) {
             throw new PluginRegistrationException(
-                    "endpoint: \"" + name + "\" must be the name of a socket in " + folder);
+                    "endpoint: \"" + name + "\" must be the name of a socket in " + directory);
         }
         return socket;
     }

@@ -43,11 +43,11 @@ final class ClusterRecords {
     }
 
     /** What a name that exists stands for. */
-    private record Found(List<Group> groups, Optional<Name> alias) {
-        static final Optional<Found> NOTHING = Optional.of(new Found(List.of(), Optional.empty()));
+    private record LookupResult(List<Group> groups, Optional<Name> alias) {
+        static final Optional<LookupResult> NOTHING = Optional.of(new LookupResult(List.of(), Optional.empty()));
 
-        static Optional<Found> of(List<Group> groups) {
-            return groups.isEmpty() ? Optional.empty() : Optional.of(new Found(groups, Optional.empty()));
+        static Optional<LookupResult> of(List<Group> groups) {
+            return groups.isEmpty() ? Optional.empty() : Optional.of(new LookupResult(groups, Optional.empty()));
         }
     }
 
@@ -91,8 +91,8 @@ final class ClusterRecords {
         if (type == Type.TXT && labels.equals(List.of("dns-version"))) {
             return reply(List.of(new TXTRecord(name, DClass.IN, Reply.MAX_TTL, "1.1.0")));
         }
-        Found found = (labels.equals(NAME_SERVER) && (type == Type.TXT || type == Type.PTR)
-                        ? Optional.<Found>empty()
+        LookupResult found = (labels.equals(NAME_SERVER) && (type == Type.TXT || type == Type.PTR)
+                        ? Optional.<LookupResult>empty()
                         : find(labels))
                 .orElse(null);
         // CoreDNS denies the existence of an empty name when it is asked for TXT
@@ -121,26 +121,26 @@ final class ClusterRecords {
     }
 
     /** The labels are {@code [[ENDPOINT. | _PORT._PROTOCOL.]NAME.]NAMESPACE.(svc|pod)}. Empty if there is no such name. */
-    private Optional<Found> find(List<String> labels) {
+    private Optional<LookupResult> find(List<String> labels) {
         int count = labels.size();
         if (count == 0) {
-            return Found.NOTHING;
+            return LookupResult.NOTHING;
         }
         if (labels.equals(NAME_SERVER)) {
             return dnsService()
-                    .flatMap(service -> Found.of(List.of(clusterIps(service, List.of(Port.NONE)))))
-                    .or(() -> Found.NOTHING);
+                    .flatMap(service -> LookupResult.of(List.of(clusterIps(service, List.of(Port.NONE)))))
+                    .or(() -> LookupResult.NOTHING);
         }
         String kind = labels.get(count - 1);
         if (count > 5 || !(kind.equals("svc") || kind.equals("pod"))) {
             return Optional.empty();
         }
         if (count == 1) {
-            return Found.NOTHING;
+            return LookupResult.NOTHING;
         }
         String namespace = labels.get(count - 2);
         if (count == 2) {
-            return zone.namespaces().contains(namespace) ? Found.NOTHING : Optional.empty();
+            return zone.namespaces().contains(namespace) ? LookupResult.NOTHING : Optional.empty();
         }
         String name = labels.get(count - 3);
         return kind.equals("pod")
@@ -148,28 +148,28 @@ final class ClusterRecords {
                 : zone.service(namespace, name).flatMap(service -> inService(service, labels.subList(0, count - 3)));
     }
 
-    private Optional<Found> pod(String namespace, String label) {
+    private Optional<LookupResult> pod(String namespace, String label) {
         return IpAddress.tryParse(label.replace('-', '.'))
                 .or(() -> IpAddress.tryParse(label.replace('-', ':')))
                 .filter(address -> zone.namespaces().contains(namespace))
-                .flatMap(address -> Found.of(List.of(new Group(
+                .flatMap(address -> LookupResult.of(List.of(new Group(
                         namespace + ".pod",
                         List.of(new ServiceEntry.Member(label, address)),
                         List.of(new Port("", "", 0))))));
     }
 
-    private static Optional<Found> inService(ServiceEntry service, List<String> prefix) {
+    private static Optional<LookupResult> inService(ServiceEntry service, List<String> prefix) {
         String endpoint = prefix.size() == 1 ? prefix.get(0) : "";
         String port = prefix.size() == 2 ? withoutUnderscore(prefix.get(0)) : "";
         String protocol = prefix.size() == 2 ? withoutUnderscore(prefix.get(1)) : "";
         if (service.externalName().isPresent()) {
             return (endpoint + port + protocol).isEmpty()
-                    ? Optional.of(new Found(List.of(), service.externalName()))
+                    ? Optional.of(new LookupResult(List.of(), service.externalName()))
                     : Optional.empty();
         }
         if (!service.clusterIps().isEmpty() && endpoint.isEmpty()) {
             List<Port> ports = matching(service.ports(), port, protocol);
-            return Found.of(ports.isEmpty() ? List.of() : List.of(clusterIps(service, ports)));
+            return LookupResult.of(ports.isEmpty() ? List.of() : List.of(clusterIps(service, ports)));
         }
         List<Group> groups = new ArrayList<>();
         for (ServiceEntry.Slice slice : service.slices()) {
@@ -183,7 +183,7 @@ final class ClusterRecords {
                 groups.add(new Group(Zone.nameOf(service), members, ports));
             }
         }
-        return Found.of(groups);
+        return LookupResult.of(groups);
     }
 
     private static Group clusterIps(ServiceEntry service, List<Port> ports) {
@@ -206,10 +206,10 @@ final class ClusterRecords {
     }
 
     /** Follows aliases within the domain. A chain that ends nowhere or goes in circles gives no records at all. */
-    private List<Record> addresses(Name name, int type, Found first) {
+    private List<Record> addresses(Name name, int type, LookupResult first) {
         List<Record> records = new ArrayList<>();
         Name owner = name;
-        Found found = first;
+        LookupResult found = first;
         while (found.alias().isPresent()) {
             Name target = found.alias().get();
             if (target.subdomain(owner) || records.size() == MAX_ALIASES) {
@@ -220,7 +220,7 @@ final class ClusterRecords {
                 return records;
             }
             owner = target;
-            found = find(labels(target)).or(() -> Found.NOTHING).orElseThrow();
+            found = find(labels(target)).or(() -> LookupResult.NOTHING).orElseThrow();
         }
         Set<IpAddress> addresses = new LinkedHashSet<>();
         for (Group group : found.groups()) {

@@ -52,7 +52,7 @@ public final class ClaimPreparer {
         }
     }
 
-    private List<PodClaimNames.Named> missing(Pod pod) throws ResourceClaimException {
+    private List<PodClaimNames.ClaimName> missing(Pod pod) throws ResourceClaimException {
         return PodClaimNames.of(pod).stream()
                 .filter(named -> of(pod.getMetadata().getUid()).stream()
                         .noneMatch(use -> use.alias().equals(named.alias())
@@ -62,7 +62,7 @@ public final class ClaimPreparer {
 
     void prepare(Pod pod) throws ResourceClaimException {
         String uid = pod.getMetadata().getUid();
-        for (PodClaimNames.Named named : missing(pod)) {
+        for (PodClaimNames.ClaimName named : missing(pod)) {
             PodClaimReference use;
             try {
                 use = PodClaimNames.use(pod, named, api.claim(pod.getMetadata().getNamespace(), named.name()));

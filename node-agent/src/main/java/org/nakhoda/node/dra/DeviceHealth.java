@@ -17,9 +17,9 @@ final class DeviceHealth {
 
     private record Name(String driver, String pool, String device) {}
 
-    private record Said(String health, String message, Instant until) {}
+    private record ReportedHealth(String health, String message, Instant until) {}
 
-    private final Map<Name, Said> known = new ConcurrentHashMap<>();
+    private final Map<Name, ReportedHealth> known = new ConcurrentHashMap<>();
 
     boolean take(String driver, HealthReport report, Instant now) {
         boolean changed = false;
@@ -36,12 +36,13 @@ final class DeviceHealth {
                     .limit(LONGEST_MESSAGE)
                     .mapToObj(Character::toString)
                     .collect(Collectors.joining());
-            Said before = known.put(
+            ReportedHealth before = known.put(
                     new Name(
                             driver,
                             one.getDevice().getPoolName(),
                             one.getDevice().getDeviceName()),
-                    new Said(health, message, now.plus(Timestamps.bounded(seconds > 0 ? seconds : USUAL_SECONDS))));
+                    new ReportedHealth(
+                            health, message, now.plus(Timestamps.bounded(seconds > 0 ? seconds : USUAL_SECONDS))));
             changed |= before == null || !before.health.equals(health) || !before.message.equals(message);
         }
         return changed;
@@ -56,14 +57,16 @@ final class DeviceHealth {
     }
 
     ResourceHealth of(PodClaimReference.Prepared device) {
-        Optional<Said> said = Optional.ofNullable(known.get(new Name(device.driver(), device.pool(), device.device())));
+        Optional<ReportedHealth> said =
+                Optional.ofNullable(known.get(new Name(device.driver(), device.pool(), device.device())));
         return new ResourceHealthBuilder()
                 .withResourceID(device.cdiIds().stream()
                         .findFirst()
                         .orElse(device.driver() + "/" + device.pool() + "/" + device.device()))
-                .withHealth(said.map(Said::health).orElse("Unknown"))
-                .withMessage(
-                        said.map(Said::message).filter(text -> !text.isEmpty()).orElse(null))
+                .withHealth(said.map(ReportedHealth::health).orElse("Unknown"))
+                .withMessage(said.map(ReportedHealth::message)
+                        .filter(text -> !text.isEmpty())
+                        .orElse(null))
                 .build();
     }
 }

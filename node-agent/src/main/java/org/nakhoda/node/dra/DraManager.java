@@ -44,7 +44,7 @@ public final class DraManager implements NodeResourceManager {
 
     private final ClaimPreparer preparations;
     private final DraDriverRegistry drivers;
-    private final Means means;
+    private final Dependencies dependencies;
 
     /** Each ends with what went wrong, if anything did. */
     private final Map<String, CompletableFuture<Optional<String>>> tasks = new ConcurrentHashMap<>();
@@ -53,14 +53,15 @@ public final class DraManager implements NodeResourceManager {
     private final Set<String> leaving = ConcurrentHashMap.newKeySet();
 
     /** @param inRuntime whether the runtime has, or may have, a sandbox of the pod with this uid */
-    public record Means(Executor executor, PodEvents events, Consumer<String> wake, Predicate<String> inRuntime) {}
+    public record Dependencies(
+            Executor executor, PodEvents events, Consumer<String> wake, Predicate<String> inRuntime) {}
 
-    public DraManager(ClaimPreparer preparations, DraDriverRegistry drivers, Means means) {
+    public DraManager(ClaimPreparer preparations, DraDriverRegistry drivers, Dependencies dependencies) {
         this.preparations = preparations;
         this.drivers = drivers;
-        this.means = means;
+        this.dependencies = dependencies;
         drivers.onChange(() -> Stream.concat(preparations.pods().stream(), tasks.keySet().stream())
-                .forEach(means.wake));
+                .forEach(dependencies.wake));
     }
 
     @Override
@@ -73,17 +74,17 @@ public final class DraManager implements NodeResourceManager {
                 uid,
                 (same, last) -> last != null && !last.isDone()
                         ? last
-                        : CompletableFuture.supplyAsync(() -> prepareNow(pod), means.executor));
+                        : CompletableFuture.supplyAsync(() -> prepareNow(pod), dependencies.executor));
         return false;
     }
 
     private Optional<String> prepareNow(Pod pod) {
         try {
             preparations.prepare(pod);
-            means.wake.accept(pod.getMetadata().getUid());
+            dependencies.wake.accept(pod.getMetadata().getUid());
             return Optional.empty();
         } catch (ResourceClaimException e) {
-            means.events.warning(
+            dependencies.events.warning(
                     pod, "", "FailedPrepareDynamicResources", "Failed to prepare dynamic resources: " + e.getMessage());
             return Optional.of(e.getMessage());
         }
@@ -163,7 +164,7 @@ public final class DraManager implements NodeResourceManager {
                 uid,
                 (same, last) -> last != null && !last.isDone()
                         ? last
-                        : CompletableFuture.supplyAsync(() -> unprepareNow(uid), means.executor));
+                        : CompletableFuture.supplyAsync(() -> unprepareNow(uid), dependencies.executor));
     }
 
     private Optional<String> unprepareNow(String uid) {
@@ -180,7 +181,7 @@ public final class DraManager implements NodeResourceManager {
     @Override
     public void keepOnly(Set<String> uids) {
         preparations.pods().stream()
-                .filter(uid -> !uids.contains(uid) && !means.inRuntime.test(uid))
+                .filter(uid -> !uids.contains(uid) && !dependencies.inRuntime.test(uid))
                 .forEach(leaving::add);
     }
 

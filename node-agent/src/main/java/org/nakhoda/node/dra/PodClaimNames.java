@@ -24,18 +24,18 @@ final class PodClaimNames {
     private PodClaimNames() {}
 
     /** @param owned whether it was made for this pod alone */
-    record Named(String alias, String name, boolean owned) {}
+    record ClaimName(String alias, String name, boolean owned) {}
 
     static boolean any(Pod pod) {
         return !pod.getSpec().getResourceClaims().isEmpty()
                 || ExtendedResources.claim(pod).isPresent();
     }
 
-    static List<Named> of(Pod pod) throws ResourceClaimException {
-        List<Named> claims = new ArrayList<>();
+    static List<ClaimName> of(Pod pod) throws ResourceClaimException {
+        List<ClaimName> claims = new ArrayList<>();
         for (PodResourceClaim claim : pod.getSpec().getResourceClaims()) {
             if (claim.getResourceClaimName() != null) {
-                claims.add(new Named(claim.getName(), claim.getResourceClaimName(), false));
+                claims.add(new ClaimName(claim.getName(), claim.getResourceClaimName(), false));
                 continue;
             }
             PodResourceClaimStatus made = Stream.ofNullable(pod.getStatus())
@@ -46,16 +46,17 @@ final class PodClaimNames {
                             "the ResourceClaim for \"" + claim.getName() + "\" has not been created yet"));
             // without a name, the controller has found that none is needed
             if (made.getResourceClaimName() != null) {
-                claims.add(new Named(claim.getName(), made.getResourceClaimName(), true));
+                claims.add(new ClaimName(claim.getName(), made.getResourceClaimName(), true));
             }
         }
         ExtendedResources.claim(pod)
-                .ifPresent(claim -> claims.add(new Named(EXTENDED, claim.getResourceClaimName(), true)));
+                .ifPresent(claim -> claims.add(new ClaimName(EXTENDED, claim.getResourceClaimName(), true)));
         return claims;
     }
 
     /** @param claim as the API has it */
-    static PodClaimReference use(Pod pod, Named named, Optional<ResourceClaim> claim) throws ResourceClaimException {
+    static PodClaimReference use(Pod pod, ClaimName named, Optional<ResourceClaim> claim)
+            throws ResourceClaimException {
         String uid = pod.getMetadata().getUid();
         String it = "ResourceClaim " + named.name;
         ObjectMeta metadata = claim.orElseThrow(() -> new ResourceClaimException(it + " not found"))

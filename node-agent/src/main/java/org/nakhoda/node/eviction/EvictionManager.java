@@ -104,7 +104,7 @@ public final class EvictionManager implements AutoCloseable {
     }
 
     private Optional<ThresholdBreach> due() {
-        EvictionThresholds.Found found = shortages.among(meter.levels(), clock.instant());
+        EvictionThresholds.Breaches found = shortages.among(meter.levels(), clock.instant());
         for (ThresholdBreach one : found.all()) {
             if (pressure.seen(one.condition())) {
                 LOG.warn(

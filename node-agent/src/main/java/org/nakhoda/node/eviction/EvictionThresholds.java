@@ -24,9 +24,9 @@ final class EvictionThresholds {
      * @param all each of which is a condition of the node at once
      * @param due the one that costs a pod its place now: hard ones go before soft ones, and then memory before the rest
      */
-    record Found(List<ThresholdBreach> all, Optional<ThresholdBreach> due) {}
+    record Breaches(List<ThresholdBreach> all, Optional<ThresholdBreach> due) {}
 
-    Found among(Map<Signal, ResourceAvailability> levels, Instant now) {
+    Breaches among(Map<Signal, ResourceAvailability> levels, Instant now) {
         List<ThresholdBreach> hard = below(settings.thresholds(), levels, false);
         List<ThresholdBreach> soft = below(settings.soft().thresholds(), levels, true);
         softSince.keySet().retainAll(soft.stream().map(ThresholdBreach::signal).toList());
@@ -35,7 +35,7 @@ final class EvictionThresholds {
                 .filter(one -> !now.isBefore(softSince
                         .get(one.signal())
                         .plus(settings.soft().gracePeriods().get(one.signal()))));
-        return new Found(
+        return new Breaches(
                 Stream.concat(hard.stream(), soft.stream()).toList(),
                 Stream.concat(hard.stream(), lasting).findFirst());
     }

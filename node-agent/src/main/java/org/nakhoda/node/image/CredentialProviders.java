@@ -34,7 +34,7 @@ public final class CredentialProviders {
     private final List<CredentialProviderConfig> providers;
     private final Accounts accounts;
     private final InstantSource clock;
-    private final Map<Key, Kept> kept = new ConcurrentHashMap<>();
+    private final Map<Key, CachedCredentials> kept = new ConcurrentHashMap<>();
 
     /** Both throw {@link KubernetesClientException} if the API server cannot be asked. */
     public interface Accounts {
@@ -47,7 +47,7 @@ public final class CredentialProviders {
     /** @param asker empty for the node itself */
     private record Key(String provider, String asker, String scope) {}
 
-    private record Kept(JsonNode auths, Instant until) {}
+    private record CachedCredentials(JsonNode auths, Instant until) {}
 
     /** @throws IOException naming every fault of their configuration */
     public CredentialProviders(ImageSettings settings, Accounts accounts, InstantSource clock) throws IOException {
@@ -112,26 +112,27 @@ public final class CredentialProviders {
                 "Global", new Key(provider.name(), asker, ""));
         Instant now = clock.instant();
         kept.values().removeIf(one -> !now.isBefore(one.until));
-        Optional<Kept> known = Stream.of("Image", "Registry", "Global")
+        Optional<CachedCredentials> known = Stream.of("Image", "Registry", "Global")
                 .flatMap(type -> Stream.ofNullable(kept.get(keys.get(type))))
                 .findFirst();
         if (known.isPresent()) {
             return known.get().auths;
         }
-        JsonNode answer = run(provider, request);
-        Key key = keys.get(answer.path("cacheKeyType").asString(""));
+        JsonNode response = run(provider, request);
+        Key key = keys.get(response.path("cacheKeyType").asString(""));
         if (key == null) {
             throw new IOException("its cacheKeyType must be one of Image, Registry, Global");
         }
         String token = request.path("serviceAccountToken").asString("");
-        boolean boundToPod = !token.isEmpty() && answer.path("auth").toString().contains(token);
+        boolean boundToPod =
+                !token.isEmpty() && response.path("auth").toString().contains(token);
         if (boundToPod && !provider.token().orElseThrow().cachedByToken()) {
             throw new IOException("it returns the pod's token as a password, so its cacheType must be Token");
         }
-        Duration lasting =
-                CredentialProviderConfig.duration(answer.path("cacheDuration")).orElse(provider.cacheDuration());
-        kept.put(key, new Kept(answer.path("auth"), now.plus(lasting)));
-        return answer.path("auth");
+        Duration lasting = CredentialProviderConfig.duration(response.path("cacheDuration"))
+                .orElse(provider.cacheDuration());
+        kept.put(key, new CachedCredentials(response.path("auth"), now.plus(lasting)));
+        return response.path("auth");
     }
 
     /** @return whom the answer is kept for */
@@ -167,10 +168,10 @@ public final class CredentialProviders {
             throw new IOException("exit code " + result.exitCode() + "; see the node's log");
         }
         try {
-            JsonNode answer = Json.parse(result.output());
-            if (answer.path("kind").asString("").equals("CredentialProviderResponse")
-                    && answer.path("apiVersion").asString("").equals(provider.apiVersion())) {
-                return answer;
+            JsonNode response = Json.parse(result.output());
+            if (response.path("kind").asString("").equals("CredentialProviderResponse")
+                    && response.path("apiVersion").asString("").equals(provider.apiVersion())) {
+                return response;
             }
         } catch (JacksonException e) {
             // said below

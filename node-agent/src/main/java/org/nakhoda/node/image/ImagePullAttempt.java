@@ -19,7 +19,7 @@ record ImagePullAttempt(CriClient cri, ImagePullCredentials credentials, ImagePu
      * @param arrived is run when the runtime has the image, before the records let anybody use it
      * @return what went wrong; empty if nothing
      */
-    Optional<String> pull(Pod pod, String image, ImagePullCredentials.Own own, Runnable arrived) {
+    Optional<String> pull(Pod pod, String image, ImagePullCredentials.PodCredentials own, Runnable arrived) {
         Set<String> faults = new LinkedHashSet<>();
         try {
             Iterable<RegistryCredential> logins = credentials.all(pod, image, own, faults::add);

@@ -49,7 +49,7 @@ public final class ImagePullCredentials {
      *
      * @param account its service account, if a provider would be told of it
      */
-    record Own(List<RegistryCredential> logins, Optional<PodServiceAccount> account) {
+    record PodCredentials(List<RegistryCredential> logins, Optional<PodServiceAccount> account) {
         Set<String> proofs() {
             Set<String> proofs = new HashSet<>();
             logins.forEach(login -> proofs.addAll(login.proofs()));
@@ -59,7 +59,7 @@ public final class ImagePullCredentials {
     }
 
     /** @param unusable gets the names of secrets that are not there or cannot be read */
-    Own of(Pod pod, String image, Consumer<String> unusable) {
+    PodCredentials of(Pod pod, String image, Consumer<String> unusable) {
         DockerKeyring keyring = new DockerKeyring();
         for (LocalObjectReference reference : pod.getSpec().getImagePullSecrets()) {
             String name = reference.getName();
@@ -71,7 +71,7 @@ public final class ImagePullCredentials {
                 unusable.accept(name);
             }
         }
-        return new Own(keyring.lookUp(image), providers.account(pod, image));
+        return new PodCredentials(keyring.lookUp(image), providers.account(pod, image));
     }
 
     private static boolean add(Secret secret, DockerKeyring keyring) {
@@ -111,7 +111,8 @@ public final class ImagePullCredentials {
      *
      * @param faults gets what is wrong with the node's file and providers, in words that pods' owners may read
      */
-    List<RegistryCredential> all(Pod pod, String image, Own own, Consumer<String> faults) throws InterruptedException {
+    List<RegistryCredential> all(Pod pod, String image, PodCredentials own, Consumer<String> faults)
+            throws InterruptedException {
         DockerKeyring node = new DockerKeyring();
         Optional<Path> nodeFile = nodeFiles.stream().filter(Files::exists).findFirst();
         try {

@@ -50,22 +50,22 @@ public final class ImagePuller {
     @GuardedBy("lock")
     private final Map<Source, Pull> pulls = new HashMap<>();
 
-    private record Source(String image, ImagePullCredentials.Own own) {}
+    private record Source(String image, ImagePullCredentials.PodCredentials own) {}
 
-    private record Asker(String podUid, ImagePullRequest wish) {}
+    private record Requester(String podUid, ImagePullRequest wish) {}
 
     /** @param told when it has last heard of the pull */
     private record Waiter(Pod pod, Instant since, Instant told) {}
 
     /** @param waited from the container's first question on */
-    public record Took(Duration pulling, Duration waited) {}
+    public record PullTimes(Duration pulling, Duration waited) {}
 
     /** The last pull from one source, under way or over. All but {@code waiting} and {@code arrived} is read and written under the lock. */
     private final class Pull implements ImagePullQueue.Task {
         private final Source source;
-        private final Map<Asker, Waiter> waiting = new ConcurrentHashMap<>();
-        private final Map<Asker, Took> served = new HashMap<>();
-        private final Set<Asker> toldOfFailure = new HashSet<>();
+        private final Map<Requester, Waiter> waiting = new ConcurrentHashMap<>();
+        private final Map<Requester, PullTimes> served = new HashMap<>();
+        private final Set<Requester> toldOfFailure = new HashSet<>();
         private boolean underWay;
         private boolean running;
         private volatile boolean arrived;
@@ -89,15 +89,15 @@ public final class ImagePuller {
     }
 
     /** What there is to say about an image. */
-    public sealed interface Answer {
+    public sealed interface ImageState {
         /** It can be used. The time is there if it has been pulled for this container. */
-        record Ready(Image image, Optional<Took> pulled) implements Answer {}
+        record Ready(Image image, Optional<PullTimes> pulled) implements ImageState {}
 
         /** It is on its way, and events say so. */
-        record Pulling() implements Answer {}
+        record Pulling() implements ImageState {}
 
         /** It cannot be had before {@code retryAt}; {@code fresh} if this container has not been told yet. */
-        record Unavailable(String reason, String message, Instant retryAt, boolean fresh) implements Answer {}
+        record Unavailable(String reason, String message, Instant retryAt, boolean fresh) implements ImageState {}
     }
 
     /**
@@ -124,16 +124,16 @@ public final class ImagePuller {
     }
 
     /** Says whether the image can be used, and begins to get it if its policy says so. A pull counts until {@link #used}. */
-    public Answer ask(Pod pod, ImagePullRequest wish) {
+    public ImageState ask(Pod pod, ImagePullRequest wish) {
         String image = wish.image();
         Instant now = clock.instant();
         if (!ImageReferences.isName(image)) {
             String message = "couldn't parse image name \"" + image + "\": invalid reference format";
-            return new Answer.Unavailable("InvalidImageName", message, now.plus(BACKOFF.most()), true);
+            return new ImageState.Unavailable("InvalidImageName", message, now.plus(BACKOFF.most()), true);
         }
-        Asker asker = new Asker(pod.getMetadata().getUid(), wish);
+        Requester asker = new Requester(pod.getMetadata().getUid(), wish);
         // before the image is looked for: a pull may end between the two
-        Optional<Took> served = served(asker);
+        Optional<PullTimes> served = served(asker);
         Optional<Image> present = cri.imageStatus(image);
         if (present.isPresent()
                 && (served.isPresent()
@@ -141,12 +141,12 @@ public final class ImagePuller {
                                 && records.mayUse(image, present.get(), () -> credentials
                                         .of(pod, image, name -> {})
                                         .proofs())))) {
-            return served.isPresent() ? new Answer.Ready(present.get(), served) : usable(present.get(), asker);
+            return served.isPresent() ? new ImageState.Ready(present.get(), served) : usable(present.get(), asker);
         }
         if (wish.policy().equals("Never")) {
             // the same whether it is missing or somebody else's
             String message = "Container image \"" + image + "\" is not present with pull policy of Never";
-            return new Answer.Unavailable("ErrImageNeverPull", message, now.plus(BACKOFF.base()), true);
+            return new ImageState.Unavailable("ErrImageNeverPull", message, now.plus(BACKOFF.base()), true);
         }
         List<String> unusable = new ArrayList<>();
         Source source = new Source(image, credentials.of(pod, image, unusable::add));
@@ -155,7 +155,7 @@ public final class ImagePuller {
         synchronized (lock) {
             Pull pull = pulls.computeIfAbsent(source, Pull::new);
             if (served.isEmpty() && pull.served.containsKey(asker)) {
-                return new Answer.Pulling(); // it has just ended, and the pod is woken
+                return new ImageState.Pulling(); // it has just ended, and the pod is woken
             }
             pull.served.remove(asker);
             if (!pull.underWay && now.isBefore(pull.retryAt)) {
@@ -172,19 +172,19 @@ public final class ImagePuller {
             waitLocked(pull, pod, asker, now, afterwards);
         }
         afterwards.forEach(Runnable::run);
-        return new Answer.Pulling();
+        return new ImageState.Pulling();
     }
 
     /** Whose own pull has just brought the image is woken when that is wound up, and then hears that it was pulled. */
-    private Answer usable(Image image, Asker asker) {
+    private ImageState usable(Image image, Requester asker) {
         synchronized (lock) {
             return pulls.values().stream().anyMatch(pull -> pull.arrived && pull.waiting.containsKey(asker))
-                    ? new Answer.Pulling()
-                    : new Answer.Ready(image, served(asker));
+                    ? new ImageState.Pulling()
+                    : new ImageState.Ready(image, served(asker));
         }
     }
 
-    private Optional<Took> served(Asker asker) {
+    private Optional<PullTimes> served(Requester asker) {
         synchronized (lock) {
             return pulls.values().stream()
                     .map(pull -> pull.served.get(asker))
@@ -194,12 +194,12 @@ public final class ImagePuller {
     }
 
     @GuardedBy("lock")
-    private Answer failedLocked(Pull pull, Asker asker) {
+    private ImageState failedLocked(Pull pull, Requester asker) {
         String image = pull.source.image;
         String cause = "failed to pull image \"" + image + "\": " + pull.error;
         return pull.toldOfFailure.add(asker)
-                ? new Answer.Unavailable("ErrImagePull", cause, pull.retryAt, true)
-                : new Answer.Unavailable(
+                ? new ImageState.Unavailable("ErrImagePull", cause, pull.retryAt, true)
+                : new ImageState.Unavailable(
                         "ImagePullBackOff",
                         "Back-off pulling image \"" + image + "\": ErrImagePull: " + cause,
                         pull.retryAt,
@@ -207,7 +207,7 @@ public final class ImagePuller {
     }
 
     @GuardedBy("lock")
-    private void waitLocked(Pull pull, Pod pod, Asker asker, Instant now, List<Runnable> afterwards) {
+    private void waitLocked(Pull pull, Pod pod, Requester asker, Instant now, List<Runnable> afterwards) {
         String named = "image \"" + pull.source.image + "\"";
         Runnable queued = () -> tell(pod, asker, "Waiting for other pulls to finish before pulling " + named);
         Waiter before = pull.waiting.get(asker);
@@ -235,12 +235,12 @@ public final class ImagePuller {
         }
     }
 
-    private void tell(Pod pod, Asker asker, String message) {
+    private void tell(Pod pod, Requester asker, String message) {
         events.normal(pod, asker.wish.container(), "Pulling", message);
     }
 
     private void carryOut(Pull pull) {
-        Map<Asker, Waiter> waiting;
+        Map<Requester, Waiter> waiting;
         synchronized (lock) {
             waiting = Map.copyOf(pull.waiting);
             pull.running = !waiting.isEmpty();
@@ -260,14 +260,14 @@ public final class ImagePuller {
             LOG.error("Failed to pull image {}", image, e);
             failure = Optional.of(e.toString());
         }
-        finish(pull, began, failure).stream().map(Asker::podUid).distinct().forEach(wake);
+        finish(pull, began, failure).stream().map(Requester::podUid).distinct().forEach(wake);
     }
 
     /** @return who has waited */
-    private Set<Asker> finish(Pull pull, Instant began, Optional<String> failure) {
+    private Set<Requester> finish(Pull pull, Instant began, Optional<String> failure) {
         synchronized (lock) {
             Instant now = clock.instant();
-            Map<Asker, Waiter> waiting = Map.copyOf(pull.waiting);
+            Map<Requester, Waiter> waiting = Map.copyOf(pull.waiting);
             pull.underWay = false;
             pull.running = false;
             pull.arrived = false;
@@ -279,7 +279,7 @@ public final class ImagePuller {
                 pull.retryAt = Instant.MIN;
                 waiting.forEach((asker, waiter) -> pull.served.put(
                         asker,
-                        new Took(
+                        new PullTimes(
                                 Duration.between(began, now),
                                 Duration.between(waiter.since.isBefore(began) ? waiter.since : began, now))));
             } else if (!waiting.isEmpty()) {
@@ -299,7 +299,7 @@ public final class ImagePuller {
         drop(asker -> asker.podUid.equals(podUid));
     }
 
-    private void drop(Predicate<Asker> over) {
+    private void drop(Predicate<Requester> over) {
         synchronized (lock) {
             for (Pull pull : pulls.values()) {
                 pull.served.keySet().removeIf(over);

@@ -34,11 +34,11 @@ public final class MachineInfo {
     /** The bytes that are set aside, by each size that the kernel knows. */
     public static Map<HugePages, Long> hugePages() {
         Map<HugePages, Long> bytes = new TreeMap<>(Comparator.comparingLong(HugePages::pageBytes));
-        File[] folders = new File("/sys/kernel/mm/hugepages").listFiles();
-        for (File folder : folders == null ? new File[0] : folders) {
+        File[] directories = new File("/sys/kernel/mm/hugepages").listFiles();
+        for (File directory : directories == null ? new File[0] : directories) {
             // as in hugepages-2048kB
-            long page = Long.parseLong(folder.getName().replaceAll("\\D", "")) * KIB;
-            String count = read(folder + "/nr_hugepages");
+            long page = Long.parseLong(directory.getName().replaceAll("\\D", "")) * KIB;
+            String count = read(directory + "/nr_hugepages");
             bytes.put(new HugePages(page), count.isEmpty() ? 0 : Long.parseLong(count) * page);
         }
         return bytes;

@@ -28,17 +28,18 @@ import org.nakhoda.node.topology.TopologyHint;
  * The kubelet's memory manager: assigns the memory of NUMA nodes to containers. The kernel does not say from which of its nodes a container
  * takes. So nodes that serve one together serve others only in the same company, and a node that serves one alone joins none.
  */
-public final class MemoryManager extends CheckpointedHintProvider<MemoryManager.Held> {
+public final class MemoryManager extends CheckpointedHintProvider<MemoryManager.MemoryAllocation> {
     private static final String MEMORY = "memory";
 
     /** The demand's amount is in bytes. */
-    public record Held(ExclusiveResourceRequest demand, Set<Integer> nodes) implements ContainerAllocation {}
+    public record MemoryAllocation(ExclusiveResourceRequest demand, Set<Integer> nodes)
+            implements ContainerAllocation {}
 
     private final SortedMap<Integer, Long> allocatable = new TreeMap<>();
 
     /** @param reservedBytes which pods cannot have; each node gives its part of them */
     public MemoryManager(NumaTopology hardware, long reservedBytes, Path file) throws IOException {
-        super(file, Held.class);
+        super(file, MemoryAllocation.class);
         long total =
                 hardware.memory().values().stream().mapToLong(Long::longValue).sum();
         double part = Math.min(1, (double) reservedBytes / total);
@@ -51,7 +52,7 @@ public final class MemoryManager extends CheckpointedHintProvider<MemoryManager.
         return Collections.unmodifiableMap(allocatable);
     }
 
-    public Optional<Held> of(String uid, String container) {
+    public Optional<MemoryAllocation> of(String uid, String container) {
         return heldBy(uid, container).stream().findFirst();
     }
 
@@ -83,7 +84,8 @@ public final class MemoryManager extends CheckpointedHintProvider<MemoryManager.
             return false;
         }
         long used = Stream.concat(
-                        held.all().filter(one -> one.nodes.equals(nodes)).map(Held::demand), Stream.of(demand))
+                        held.all().filter(one -> one.nodes.equals(nodes)).map(MemoryAllocation::demand),
+                        Stream.of(demand))
                 .collect(Collectors.groupingBy(ExclusiveResourceRequest::uid))
                 .values()
                 .stream()
@@ -96,7 +98,7 @@ public final class MemoryManager extends CheckpointedHintProvider<MemoryManager.
     public void take(ExclusiveResourceRequest demand, Set<Integer> near)
             throws InsufficientResourcesException, IOException {
         Set<Set<Integer>> ofPod =
-                held.of(demand.uid()).stream().map(Held::nodes).collect(Collectors.toSet());
+                held.of(demand.uid()).stream().map(MemoryAllocation::nodes).collect(Collectors.toSet());
         Set<Integer> nodes = hints(demand).stream()
                 .map(TopologyHint::nodes)
                 .min(Comparator.comparing((Set<Integer> some) -> !some.containsAll(near))
@@ -104,7 +106,7 @@ public final class MemoryManager extends CheckpointedHintProvider<MemoryManager.
                         .thenComparing(some -> !ofPod.contains(some)))
                 .orElseThrow(() -> InsufficientResourcesException.unexpected("no NUMA nodes having " + demand.amount()
                         + " bytes of memory free for container " + demand.container()));
-        held.add(demand.uid(), new Held(demand, nodes));
+        held.add(demand.uid(), new MemoryAllocation(demand, nodes));
     }
 
     @Override

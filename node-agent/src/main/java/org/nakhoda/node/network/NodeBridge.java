@@ -43,8 +43,8 @@ public final class NodeBridge {
      * @param addresses with their prefix lengths
      * @param pods whether pods of an earlier release hang on it
      */
-    record Present(boolean exists, List<String> addresses, boolean pods) {
-        static final Present NOTHING = new Present(false, List.of(), false);
+    record BridgeState(boolean exists, List<String> addresses, boolean pods) {
+        static final BridgeState NOTHING = new BridgeState(false, List.of(), false);
     }
 
     /** Each has IPv6 beside IPv4 or not; of a family in which the node has no range nothing is set up. */
@@ -63,7 +63,7 @@ public final class NodeBridge {
         if (hasIpv6(podCidrs)) {
             Ipv6Sysctls.prepare();
         }
-        Present present = present();
+        BridgeState present = present();
         for (String command : commands(podCidrs, present)) {
             HostCommand.run(("ip " + command).split(" "));
         }
@@ -89,23 +89,23 @@ public final class NodeBridge {
         return podCidrs.stream().anyMatch(range -> range.family() == Family.IPV6);
     }
 
-    private static Present present() throws IOException {
+    private static BridgeState present() throws IOException {
         // asks the process's own network namespace; /sys may show another one's
         NetworkInterface device = NetworkInterface.getByName(NAME);
         if (device == null) {
-            return Present.NOTHING;
+            return BridgeState.NOTHING;
         }
         List<String> addresses = device.getInterfaceAddresses().stream()
                 .map(own -> own.getAddress().getHostAddress() + "/" + own.getNetworkPrefixLength())
                 .toList();
-        return new Present(
+        return new BridgeState(
                 true,
                 addresses,
                 !HostCommand.run("ip", "link", "show", "master", NAME).isBlank());
     }
 
     /** What {@code ip} is to be told. */
-    List<String> commands(List<IpRange> podCidrs, Present present) {
+    List<String> commands(List<IpRange> podCidrs, BridgeState present) {
         List<String> commands = new ArrayList<>();
         if (!present.exists) {
             commands.add("link add " + NAME + " type bridge");
@@ -140,7 +140,7 @@ public final class NodeBridge {
     }
 
     /** The kernel's, as files below {@code /proc/sys/net}. */
-    Map<String, String> options(List<IpRange> podCidrs, Present present) {
+    Map<String, String> options(List<IpRange> podCidrs, BridgeState present) {
         Map<String, String> options = new TreeMap<>();
         options.put("ipv4/ip_forward", "1");
         // Node ports answer at 127.0.0.1; the proxy's guard chain drops what others send to loopback addresses.

@@ -37,12 +37,12 @@ public final class ApiReferencedObjects implements ReferencedObjects {
     private final Supplier<Collection<Service>> services;
     private final Supplier<Map<String, Quantity>> allocatable;
     private final InstantSource clock;
-    private final Map<Key, Answer> answers = new ConcurrentHashMap<>();
+    private final Map<Key, CachedObject> answers = new ConcurrentHashMap<>();
     private final Map<TokenKey, Token> tokens = new ConcurrentHashMap<>();
 
     private record Key(Class<?> kind, String namespace, String name) {}
 
-    private record Answer(Optional<?> object, Instant at) {}
+    private record CachedObject(Optional<?> object, Instant at) {}
 
     private record TokenKey(PodIdentity pod, String account, String audience, long seconds) {}
 
@@ -107,13 +107,13 @@ public final class ApiReferencedObjects implements ReferencedObjects {
     @SuppressWarnings("unchecked")
     private <T> Optional<T> recent(Key key, Supplier<Optional<T>> ask) {
         Instant now = clock.instant();
-        Answer answer = answers.get(key);
-        if (answer == null || answer.at.plus(FRESH).isBefore(now)) {
+        CachedObject response = answers.get(key);
+        if (response == null || response.at.plus(FRESH).isBefore(now)) {
             answers.values().removeIf(old -> old.at.plus(FRESH).isBefore(now));
-            answer = new Answer(ask.get(), now);
-            answers.put(key, answer);
+            response = new CachedObject(ask.get(), now);
+            answers.put(key, response);
         }
-        return (Optional<T>) answer.object;
+        return (Optional<T>) response.object;
     }
 
     @Override
@@ -144,7 +144,7 @@ public final class ApiReferencedObjects implements ReferencedObjects {
     }
 
     private Token request(TokenKey key, Instant now) {
-        TokenRequest answer = client.serviceAccounts()
+        TokenRequest response = client.serviceAccounts()
                 .inNamespace(key.pod.namespace())
                 .withName(key.account)
                 .tokenRequest(new TokenRequestBuilder()
@@ -160,10 +160,10 @@ public final class ApiReferencedObjects implements ReferencedObjects {
                         .endSpec()
                         .build());
         Instant expires =
-                Timestamps.parse(answer.getStatus().getExpirationTimestamp()).orElse(now.plusSeconds(key.seconds));
+                Timestamps.parse(response.getStatus().getExpirationTimestamp()).orElse(now.plusSeconds(key.seconds));
         Duration use = Duration.between(now, expires).multipliedBy(4).dividedBy(5);
         return new Token(
-                answer.getStatus().getToken(), expires, now.plus(use.compareTo(LONGEST_USE) < 0 ? use : LONGEST_USE));
+                response.getStatus().getToken(), expires, now.plus(use.compareTo(LONGEST_USE) < 0 ? use : LONGEST_USE));
     }
 
     @Override

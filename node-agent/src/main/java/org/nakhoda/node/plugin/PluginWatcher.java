@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
 public final class PluginWatcher implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PluginWatcher.class);
     private static final Duration LOOK = Duration.ofMillis(500);
-    private static final Duration ANSWER = Duration.ofSeconds(10);
+    private static final Duration RESPONSE = Duration.ofSeconds(10);
     private static final int MOST_LOOKS_BETWEEN_TRIES = 64;
 
     private record Driver(String type, String name) {}
@@ -54,7 +54,7 @@ public final class PluginWatcher implements AutoCloseable {
         String fault = "";
     }
 
-    private final Path folder;
+    private final Path directory;
     private final ExecutorService executor;
     private final ScheduledExecutorService timer;
     private final Map<String, PluginHandler> handlers = new ConcurrentHashMap<>();
@@ -63,7 +63,7 @@ public final class PluginWatcher implements AutoCloseable {
     private volatile Optional<Future<?>> looking = Optional.empty();
 
     public PluginWatcher(Path kubeletDir, ExecutorService executor, ScheduledExecutorService timer) {
-        this.folder = kubeletDir.resolve("plugins_registry");
+        this.directory = kubeletDir.resolve("plugins_registry");
         this.executor = executor;
         this.timer = timer;
     }
@@ -76,10 +76,11 @@ public final class PluginWatcher implements AutoCloseable {
     /** Makes the folders that drivers mount. A node on which they cannot be made runs without drivers. */
     public void start() {
         try {
-            Files.createDirectories(folder);
-            Files.createDirectories(folder.resolveSibling("plugins"));
+            Files.createDirectories(directory);
+            Files.createDirectories(directory.resolveSibling("plugins"));
         } catch (IOException e) {
-            LOG.error("Drivers cannot register in {}; set kubelet-dir to another directory: {}", folder, e.toString());
+            LOG.error(
+                    "Drivers cannot register in {}; set kubelet-dir to another directory: {}", directory, e.toString());
         }
         looking = Optional.of(timer.scheduleWithFixedDelay(this::look, 0, LOOK.toMillis(), TimeUnit.MILLISECONDS));
     }
@@ -120,7 +121,7 @@ public final class PluginWatcher implements AutoCloseable {
     private Set<UnixSocketFile> list() {
         Set<UnixSocketFile> found = new HashSet<>();
         try {
-            Files.walkFileTree(folder.toRealPath(), new SimpleFileVisitor<>() {
+            Files.walkFileTree(directory.toRealPath(), new SimpleFileVisitor<>() {
                 @Override
                 public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
                     if (attributes.isOther() && !file.getFileName().toString().startsWith(".")) {
@@ -135,7 +136,7 @@ public final class PluginWatcher implements AutoCloseable {
                 }
             });
         } catch (IOException e) {
-            LOG.debug("Failed to list {}: {}", folder, e.toString());
+            LOG.debug("Failed to list {}: {}", directory, e.toString());
         }
         return found;
     }
@@ -168,7 +169,7 @@ public final class PluginWatcher implements AutoCloseable {
 
     private static RegistrationGrpc.RegistrationBlockingStub ask(UnixChannel channel) {
         return RegistrationGrpc.newBlockingStub(channel.channel())
-                .withDeadlineAfter(ANSWER.toSeconds(), TimeUnit.SECONDS);
+                .withDeadlineAfter(RESPONSE.toSeconds(), TimeUnit.SECONDS);
     }
 
     private PluginInstances register(UnixSocketFile socket, PluginInfo info) throws PluginRegistrationException {

@@ -60,10 +60,10 @@ final class PodState {
     volatile boolean tornDown;
 
     /** Why the node wants the pod gone; set from outside the loop. */
-    volatile Optional<Dismissal> dismissal = Optional.empty();
+    volatile Optional<TerminationRequest> dismissal = Optional.empty();
 
     /** @param grace at most, whatever the pod asks for */
-    record Dismissal(Failure failure, Duration grace) {}
+    record TerminationRequest(Failure failure, Duration grace) {}
 
     /** Completes when the pod takes nothing of the machine any more, and its last status is known. */
     final CompletableFuture<Void> cleared = new CompletableFuture<>();

@@ -57,10 +57,10 @@ final class PodSync {
     /** How a turn ended. */
     sealed interface Outcome {
         /** Look again then, even if nothing happens before. */
-        record Again(Duration delay) implements Outcome {}
+        record Requeue(Duration delay) implements Outcome {}
 
         /** Nothing of the pod is left. */
-        record Gone() implements Outcome {}
+        record Removed() implements Outcome {}
     }
 
     Outcome sync(PodState state) {
@@ -68,10 +68,10 @@ final class PodSync {
         PodRuntimeState runtime = services.reader().read(state.identity.uid());
         Optional<Duration> held = entry.pass(state, pod, runtime);
         if (held.isPresent()) {
-            return new Outcome.Again(held.get());
+            return new Outcome.Requeue(held.get());
         }
         if (!state.over && outOfTime(state, pod)) {
-            return new Outcome.Again(Duration.ZERO);
+            return new Outcome.Requeue(Duration.ZERO);
         }
         if (!state.over && state.dismissal.isPresent()) {
             dismiss(state, pod, state.dismissal.get());
@@ -83,7 +83,7 @@ final class PodSync {
         return run(state, state.resize.settle(pod), runtime);
     }
 
-    private void dismiss(PodState state, Pod pod, PodState.Dismissal dismissal) {
+    private void dismiss(PodState state, Pod pod, PodState.TerminationRequest dismissal) {
         state.failure = Optional.of(dismissal.failure());
         state.stopDeadline = Optional.of(services.clock().instant().plus(dismissal.grace()));
         state.over = true;
@@ -132,17 +132,17 @@ final class PodSync {
             boolean sized = state.resize.apply(pod, runtime);
             if (!services.equipment().prepare(pod)) {
                 reports.publish(state, pod, runtime);
-                return new Outcome.Again(state.syncRetries.next());
+                return new Outcome.Requeue(state.syncRetries.next());
             }
             volumes = services.volumes().prepare(pod, placement(pod, runtime));
             if (plan.newSandbox()) {
                 reports.publish(state, pod, runtime);
                 if (now.isBefore(state.sandboxRetryAt)) {
-                    return new Outcome.Again(Duration.between(now, state.sandboxRetryAt));
+                    return new Outcome.Requeue(Duration.between(now, state.sandboxRetryAt));
                 }
                 Optional<Duration> failed = newSandbox(state, pod, runtime, now);
                 if (failed.isPresent()) {
-                    return new Outcome.Again(failed.get());
+                    return new Outcome.Requeue(failed.get());
                 }
                 runtime = services.reader().read(state.identity.uid());
                 plan = plan(state, pod, runtime, now);
@@ -169,7 +169,7 @@ final class PodSync {
         services.probes().track(pod, runtime, reports.addresses(pod, runtime));
         ContainerGarbageCollector.remove(services, state.identity.uid(), runtime);
         reports.publish(state, pod, runtime);
-        return new Outcome.Again(sooner(again, pod, state));
+        return new Outcome.Requeue(sooner(again, pod, state));
     }
 
     private Duration sooner(Duration again, Pod pod, PodState state) {
@@ -315,7 +315,7 @@ final class PodSync {
         RuntimeSandbox sandbox = runtime.readySandbox().orElseThrow();
         String parent = services.cgroups()
                 .parent(uid, PodResourceRequirements.of(pod.getSpec()).qosClass());
-        ContainerStarter.Place place = new ContainerStarter.Place(
+        ContainerStarter.SandboxTarget place = new ContainerStarter.SandboxTarget(
                 sandbox.id(), services.sandboxes().config(pod, sandbox.attempt(), parent), address);
         Optional<String> debugTarget =
                 PodSpecs.debugTarget(pod, name).flatMap(runtime::latest).map(RuntimeContainer::id);

@@ -50,7 +50,7 @@ final class PodTeardown {
         if (!runtime.alive().isEmpty()) {
             stopContainers(state, pod, runtime);
             reports.publish(state, pod, runtime);
-            return new PodSync.Outcome.Again(LOOK_AGAIN);
+            return new PodSync.Outcome.Requeue(LOOK_AGAIN);
         }
         boolean leave = state.deleting() || state.removed();
         PodStatus last = reports.status(state, pod, runtime, true);
@@ -59,13 +59,13 @@ final class PodTeardown {
             clear(state, runtime, leave);
         } catch (CriException | IOException e) {
             LOG.warn("Failed to tear down pod {}, retrying: {}", state.identity, e.getMessage());
-            return new PodSync.Outcome.Again(state.teardownRetries.next());
+            return new PodSync.Outcome.Requeue(state.teardownRetries.next());
         }
         if (!state.removed() && (leave || !statusStands)) {
             services.statuses().publish(pod, statusStands ? pod.getStatus() : last, state.deleting());
         }
         state.cleared.complete(null);
-        return leave ? new PodSync.Outcome.Gone() : new PodSync.Outcome.Again(Duration.ofMinutes(5));
+        return leave ? new PodSync.Outcome.Removed() : new PodSync.Outcome.Requeue(Duration.ofMinutes(5));
     }
 
     private static boolean isOver(Pod pod) {

@@ -40,6 +40,6 @@ public record PodWorkerContext(
         PodAdmissionCheck admission,
         ContainerIsolation confinement,
         NodeResourceManager equipment,
-        PodResizer.Means resizes,
+        PodResizer.Dependencies resizes,
         PodStatusSink statuses,
         InstantSource clock) {}

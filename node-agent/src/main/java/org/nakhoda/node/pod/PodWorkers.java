@@ -109,7 +109,7 @@ public final class PodWorkers implements EvictionManager.Pods, GracefulNodeShutd
     }
 
     /** For a pod that was taken, and of which it turns out later that it cannot have what it needs. */
-    public void fail(String uid, NodeResourceManager.Refusal why) {
+    public void fail(String uid, NodeResourceManager.Rejection why) {
         var unused = dismiss(uid, new PodStatusInputs.Failure(why.reason(), why.message()), Duration.ZERO);
     }
 
@@ -135,7 +135,7 @@ public final class PodWorkers implements EvictionManager.Pods, GracefulNodeShutd
         if (state == null) {
             return CompletableFuture.completedFuture(null);
         }
-        state.dismissal = Optional.of(new PodState.Dismissal(why, grace));
+        state.dismissal = Optional.of(new PodState.TerminationRequest(why, grace));
         state.ending.complete(null);
         runner.add(uid);
         return state.cleared.copy();
@@ -203,7 +203,7 @@ public final class PodWorkers implements EvictionManager.Pods, GracefulNodeShutd
         long began = System.nanoTime();
         PodSync.Outcome outcome = sync.sync(state);
         services.activity().ended(OperationMetrics.Kind.POD_TURN, sort, began);
-        if (outcome instanceof PodSync.Outcome.Again again) {
+        if (outcome instanceof PodSync.Outcome.Requeue again) {
             Duration delay = again.delay();
             return Result.after(delay.isNegative() || delay.isZero() ? Duration.ofMillis(1) : delay);
         }

@@ -67,35 +67,35 @@ public final class PodResourcesService extends PodResourcesListerGrpc.PodResourc
     }
 
     @Override
-    public void list(ListPodResourcesRequest request, StreamObserver<ListPodResourcesResponse> answer) {
+    public void list(ListPodResourcesRequest request, StreamObserver<ListPodResourcesResponse> response) {
         ListPodResourcesResponse.Builder all = ListPodResourcesResponse.newBuilder();
         sources.pods.get().forEach(pod -> all.addPodResources(of(pod)));
-        answer.onNext(all.build());
-        answer.onCompleted();
+        response.onNext(all.build());
+        response.onCompleted();
     }
 
     @Override
-    public void get(GetPodResourcesRequest request, StreamObserver<GetPodResourcesResponse> answer) {
+    public void get(GetPodResourcesRequest request, StreamObserver<GetPodResourcesResponse> response) {
         Optional<Pod> found = sources.pods.get().stream()
                 .filter(pod -> pod.getMetadata().getName().equals(request.getPodName())
                         && pod.getMetadata().getNamespace().equals(request.getPodNamespace()))
                 .findFirst();
         if (found.isEmpty()) {
-            answer.onError(Status.NOT_FOUND
+            response.onError(Status.NOT_FOUND
                     .withDescription(
                             "pod " + request.getPodName() + " in namespace " + request.getPodNamespace() + " not found")
                     .asRuntimeException());
             return;
         }
-        answer.onNext(GetPodResourcesResponse.newBuilder()
+        response.onNext(GetPodResourcesResponse.newBuilder()
                 .setPodResources(of(found.get()))
                 .build());
-        answer.onCompleted();
+        response.onCompleted();
     }
 
     @Override
     public void getAllocatableResources(
-            AllocatableResourcesRequest request, StreamObserver<AllocatableResourcesResponse> answer) {
+            AllocatableResourcesRequest request, StreamObserver<AllocatableResourcesResponse> response) {
         AllocatableResourcesResponse.Builder all = AllocatableResourcesResponse.newBuilder();
         for (String resource : sources.inventory.resources()) {
             sources.inventory.devices(resource).stream()
@@ -105,8 +105,8 @@ public final class PodResourcesService extends PodResourcesListerGrpc.PodResourc
         sources.cpus.ifPresent(cpus -> cpus.allocatable().forEach(all::addCpuIds));
         sources.memory.ifPresent(
                 memory -> memory.allocatable().forEach((node, bytes) -> all.addMemory(memory(bytes, Set.of(node)))));
-        answer.onNext(all.build());
-        answer.onCompleted();
+        response.onNext(all.build());
+        response.onCompleted();
     }
 
     private ResourcesOfPod of(Pod pod) {

@@ -43,7 +43,7 @@ final class ContainerProbes {
     }
 
     /** What all probes share. */
-    record Means(
+    record Dependencies(
             ProbeAction action,
             ProbeCounters tally,
             PodEvents events,
@@ -51,7 +51,7 @@ final class ContainerProbes {
             Executor executor) {}
 
     private final Object lock = new Object();
-    private final Means means;
+    private final Dependencies dependencies;
     private final Pod pod;
     private final Container container;
     private final RuntimeContainer running;
@@ -67,14 +67,14 @@ final class ContainerProbes {
 
     /** @param reported what was known of this container before the agent was restarted; verdicts begin with it */
     ContainerProbes(
-            Means means,
+            Dependencies dependencies,
             Pod pod,
             Container container,
             RuntimeContainer running,
             String address,
             Optional<ContainerStatus> reported,
             Runnable changed) {
-        this.means = means;
+        this.dependencies = dependencies;
         this.pod = pod;
         this.container = container;
         this.running = running;
@@ -134,8 +134,8 @@ final class ContainerProbes {
             return;
         }
         try {
-            means.timer.schedule(
-                    () -> means.executor.execute(() -> run(kind)),
+            dependencies.timer.schedule(
+                    () -> dependencies.executor.execute(() -> run(kind)),
                     Math.max(0, delay.toMillis()),
                     TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException e) {
@@ -151,12 +151,12 @@ final class ContainerProbes {
         Instant began = Instant.now();
         boolean done = false;
         try {
-            ProbeAction.Result result = means.action.run(probe, container, running.id(), address);
+            ProbeAction.Result result = dependencies.action.run(probe, container, running.id(), address);
             count(kind, result, Duration.between(began, Instant.now()));
             done = !stopped && record(kind, result);
         } catch (ProbeAction.ProbeException e) {
             if (!stopped && !onlyReadiness) {
-                means.events.warning(
+                dependencies.events.warning(
                         pod, container.getName(), "Unhealthy", kind.title + " probe errored: " + e.getMessage());
             }
         } catch (RuntimeException e) {
@@ -177,7 +177,7 @@ final class ContainerProbes {
         synchronized (lock) {
             // what is counted after the stop would outlive the pod
             if (!stopped) {
-                means.tally.count(
+                dependencies.tally.count(
                         new ProbeCounters.Subject(PodIdentity.of(pod), container.getName(), kind.title),
                         result.success(),
                         took);
@@ -188,10 +188,10 @@ final class ContainerProbes {
     /** @return whether the probe has nothing more to ask */
     private boolean record(Kind kind, ProbeAction.Result result) {
         if (!result.success()) {
-            means.events.warning(
+            dependencies.events.warning(
                     pod, container.getName(), "Unhealthy", kind.title + " probe failed: " + result.message());
         } else if (!result.message().isEmpty()) {
-            means.events.warning(
+            dependencies.events.warning(
                     pod, container.getName(), "ProbeWarning", kind.title + " probe warning: " + result.message());
         }
         ProbeState.Health health;

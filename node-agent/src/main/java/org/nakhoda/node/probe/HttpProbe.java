@@ -117,10 +117,10 @@ public final class HttpProbe {
     }
 
     /** The server was asked by HTTPS and speaks something else. */
-    public static final class AnsweredPlainly extends IOException {
+    public static final class PlainHttpResponseException extends IOException {
         private static final long serialVersionUID = 1L;
 
-        AnsweredPlainly(SSLException cause) {
+        PlainHttpResponseException(SSLException cause) {
             super("server gave HTTP response to HTTPS client", cause);
         }
     }
@@ -131,18 +131,18 @@ public final class HttpProbe {
     }
 
     /** @param location of a redirect, which in the last answer is one to another host */
-    public record Answer(int status, Optional<String> location) {}
+    public record Response(int status, Optional<String> location) {}
 
     /** @throws IOException if there is no answer, or none in time, or no end of redirects */
-    public static Answer get(Target first, Duration timeout) throws IOException {
+    public static Response get(Target first, Duration timeout) throws IOException {
         long deadline = System.nanoTime() + timeout.toNanos();
         Target target = first;
         for (int asked = 0; asked < MOST_REQUESTS; asked++) {
-            Answer answer = ask(target, Duration.ofNanos(deadline - System.nanoTime()));
+            Response response = ask(target, Duration.ofNanos(deadline - System.nanoTime()));
             Optional<Target> next =
-                    answer.location.isEmpty() ? Optional.empty() : follow(target, answer.location.get());
+                    response.location.isEmpty() ? Optional.empty() : follow(target, response.location.get());
             if (next.isEmpty()) {
-                return answer;
+                return response;
             }
             target = next.get();
         }
@@ -167,7 +167,7 @@ public final class HttpProbe {
         return Optional.of(new Target(tls, from.host, port, to.getRawPath() + query, from.headers));
     }
 
-    private static Answer ask(Target target, Duration timeout) throws IOException {
+    private static Response ask(Target target, Duration timeout) throws IOException {
         int millis = (int) Math.max(1, timeout.toMillis());
         try (Socket plain = new DeadlineSocket(System.nanoTime() + timeout.toNanos())) {
             plain.connect(new InetSocketAddress(target.host, target.port), millis);
@@ -179,7 +179,7 @@ public final class HttpProbe {
                     secured.startHandshake();
                 } catch (SSLException e) {
                     // its subclasses are for a server that speaks TLS
-                    throw e.getClass() == SSLException.class ? new AnsweredPlainly(e) : e;
+                    throw e.getClass() == SSLException.class ? new PlainHttpResponseException(e) : e;
                 }
                 socket = secured;
             }
@@ -187,7 +187,7 @@ public final class HttpProbe {
             socket.getOutputStream().flush();
             InputStream in = new BufferedInputStream(socket.getInputStream());
             int status = status(line(in));
-            return new Answer(status, REDIRECTS.contains(status) ? location(in) : Optional.empty());
+            return new Response(status, REDIRECTS.contains(status) ? location(in) : Optional.empty());
         }
     }
 
@@ -255,7 +255,7 @@ public final class HttpProbe {
     private static SSLSocketFactory trusting() {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, new TrustManager[] {new TrustAnyone()}, null);
+            context.init(null, new TrustManager[] {new TrustAllManager()}, null);
             return context.getSocketFactory();
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("TLS is not available in this Java runtime", e);
@@ -296,7 +296,7 @@ public final class HttpProbe {
         }
     }
 
-    private static final class TrustAnyone extends X509ExtendedTrustManager {
+    private static final class TrustAllManager extends X509ExtendedTrustManager {
         @Override
         public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) {}
 

@@ -71,10 +71,10 @@ final class ProbeAction {
 
     private Result exec(String containerId, List<String> command, Duration timeout) throws ProbeException {
         try {
-            ExecSyncResponse answer = cri.execSync(containerId, command, timeout);
-            String output = answer.getStdout().concat(answer.getStderr()).toString(StandardCharsets.UTF_8);
+            ExecSyncResponse response = cri.execSync(containerId, command, timeout);
+            String output = response.getStdout().concat(response.getStderr()).toString(StandardCharsets.UTF_8);
             String text = output.length() > LONGEST_OUTPUT ? output.substring(0, LONGEST_OUTPUT) : output;
-            return new Result(answer.getExitCode() == 0, answer.getExitCode() == 0 ? "" : text);
+            return new Result(response.getExitCode() == 0, response.getExitCode() == 0 ? "" : text);
         } catch (CriException e) {
             if (e.kind() == CriException.Kind.TIMEOUT) {
                 return new Result(
@@ -89,12 +89,12 @@ final class ProbeAction {
     private static Result http(HTTPGetAction action, Container container, String address, Duration timeout) {
         HttpProbe.Target target = HttpProbe.Target.of(action, container, address);
         try {
-            HttpProbe.Answer answer = HttpProbe.get(target, timeout);
-            int status = answer.status();
+            HttpProbe.Response response = HttpProbe.get(target, timeout);
+            int status = response.status();
             return HttpProbe.good(status)
                     ? new Result(
                             true,
-                            answer.location()
+                            response.location()
                                     .map(to -> "Probe terminated redirects, at: " + to)
                                     .orElse(""))
                     : new Result(false, "HTTP probe failed with statuscode: " + status);
@@ -122,14 +122,14 @@ final class ProbeAction {
                 .maxInboundMessageSize(LONGEST_OUTPUT)
                 .build();
         try {
-            HealthCheckResponse answer = HealthGrpc.newBlockingStub(channel)
+            HealthCheckResponse response = HealthGrpc.newBlockingStub(channel)
                     .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS)
                     .check(HealthCheckRequest.newBuilder()
                             .setService(action.getService() == null ? "" : action.getService())
                             .build());
-            return answer.getStatus() == HealthCheckResponse.ServingStatus.SERVING
+            return response.getStatus() == HealthCheckResponse.ServingStatus.SERVING
                     ? new Result(true, "")
-                    : new Result(false, "service unhealthy (responded with \"" + answer.getStatus() + "\")");
+                    : new Result(false, "service unhealthy (responded with \"" + response.getStatus() + "\")");
         } catch (StatusRuntimeException e) {
             return new Result(false, "gRPC probe of " + address + ":" + action.getPort() + ": " + e.getMessage());
         } finally {

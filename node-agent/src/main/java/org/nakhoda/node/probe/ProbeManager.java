@@ -25,8 +25,8 @@ import org.nakhoda.node.spec.PodSpecs;
  */
 public final class ProbeManager implements ProbeResults {
     private final Map<String, ContainerProbes> byContainer = new ConcurrentHashMap<>();
-    private final ProbeCounters tally = new ProbeCounters();
-    private final ContainerProbes.Means means;
+    private final ProbeCounters counters = new ProbeCounters();
+    private final ContainerProbes.Dependencies dependencies;
     private final Consumer<String> changed;
 
     /**
@@ -40,7 +40,7 @@ public final class ProbeManager implements ProbeResults {
             ScheduledExecutorService timer,
             Executor executor,
             Consumer<String> changed) {
-        this.means = new ContainerProbes.Means(new ProbeAction(cri), tally, events, timer, executor);
+        this.dependencies = new ContainerProbes.Dependencies(new ProbeAction(cri), counters, events, timer, executor);
         this.changed = changed;
     }
 
@@ -63,7 +63,7 @@ public final class ProbeManager implements ProbeResults {
                     runtime.latest(container.getName()).filter(RuntimeContainer::running);
             if (latest.isPresent() && !byContainer.containsKey(latest.get().id())) {
                 ContainerProbes probes = new ContainerProbes(
-                        means,
+                        dependencies,
                         pod,
                         container,
                         latest.get(),
@@ -102,12 +102,12 @@ public final class ProbeManager implements ProbeResults {
             }
             return false;
         });
-        tally.forget(podUid);
+        counters.forget(podUid);
     }
 
     /** What the probes of all pods have found so far. */
     public ProbeCounters tally() {
-        return tally;
+        return counters;
     }
 
     @Override

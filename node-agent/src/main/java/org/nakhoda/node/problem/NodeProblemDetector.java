@@ -20,21 +20,21 @@ import org.slf4j.LoggerFactory;
 public final class NodeProblemDetector {
     private static final Logger LOG = LoggerFactory.getLogger(NodeProblemDetector.class);
 
-    private final Path folder;
+    private final Path directory;
     private final Path runtimeSocket;
     private final InstantSource clock;
     private final RestartHistory agent;
     private final RestartHistory runtime;
     private volatile Optional<String> hung = Optional.empty();
 
-    /** @param folder the agent's own */
-    public NodeProblemDetector(Path folder, Path runtimeSocket, InstantSource clock) {
-        this.folder = folder;
+    /** @param directory the agent's own */
+    public NodeProblemDetector(Path directory, Path runtimeSocket, InstantSource clock) {
+        this.directory = directory;
         this.runtimeSocket = runtimeSocket;
         this.clock = clock;
-        agent = new RestartHistory(folder.resolve("agent-starts"));
+        agent = new RestartHistory(directory.resolve("agent-starts"));
         agent.at(clock.instant());
-        runtime = new RestartHistory(folder.resolve("runtime-starts"));
+        runtime = new RestartHistory(directory.resolve("runtime-starts"));
     }
 
     /** @param warnings takes the reason and the message of each event */
@@ -62,10 +62,10 @@ public final class NodeProblemDetector {
         return List.of(
                 hung.map(text -> condition("KernelDeadlock", true, "RuntimeHung", text))
                         .orElse(condition("KernelDeadlock", false, "KernelHasNoDeadlock", "kernel has no deadlock")),
-                Files.isWritable(folder)
+                Files.isWritable(directory)
                         ? condition(
                                 "ReadonlyFilesystem", false, "FilesystemIsNotReadOnly", "Filesystem is not read-only")
-                        : condition("ReadonlyFilesystem", true, "FilesystemIsReadOnly", folder + " is not writable"),
+                        : condition("ReadonlyFilesystem", true, "FilesystemIsReadOnly", directory + " is not writable"),
                 restarts("FrequentKubeletRestart", agent, "the agent"),
                 restarts("FrequentContainerdRestart", runtime, "the runtime"));
     }

@@ -15,15 +15,15 @@ import org.slf4j.LoggerFactory;
 final class ConntrackSettings {
     private static final Logger LOG = LoggerFactory.getLogger(ConntrackSettings.class);
     private static final Path SETTINGS = Path.of("/proc/sys/net/netfilter");
-    private static final long PER_PROCESSOR = 32_768;
+    private static final long PER_CPU = 32_768;
     private static final long LEAST = 131_072;
 
     private ConntrackSettings() {}
 
     /** The least value of each setting, by file name. */
-    static Map<String, Long> wanted(int processors) {
+    static Map<String, Long> wanted(int cpus) {
         return new TreeMap<>(Map.of(
-                "nf_conntrack_max", Math.max(LEAST, processors * PER_PROCESSOR),
+                "nf_conntrack_max", Math.max(LEAST, cpus * PER_CPU),
                 "nf_conntrack_tcp_timeout_established", 86_400L,
                 "nf_conntrack_tcp_timeout_close_wait", 3_600L));
     }

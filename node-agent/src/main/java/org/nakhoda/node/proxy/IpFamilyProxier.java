@@ -40,8 +40,8 @@ final class IpFamilyProxier {
     private boolean released;
     private final ProxyRulesetWriter store;
     private final Map<String, OwnerRules> changes = new HashMap<>();
-    private final Map<String, List<UdpConntrackEntries.Front>> fronts = new HashMap<>();
-    private final List<UdpConntrackEntries.Front> newFronts = new ArrayList<>();
+    private final Map<String, List<UdpConntrackEntries.Frontend>> fronts = new HashMap<>();
+    private final List<UdpConntrackEntries.Frontend> newFronts = new ArrayList<>();
     private ProxyNodeConfig site;
 
     /**
@@ -128,32 +128,32 @@ final class IpFamilyProxier {
         return names;
     }
 
-    private void note(String owner, OwnerRules rules, List<UdpConntrackEntries.Front> now) {
+    private void note(String owner, OwnerRules rules, List<UdpConntrackEntries.Frontend> now) {
         changes.put(owner, rules);
-        List<UdpConntrackEntries.Front> before = now.isEmpty() ? fronts.remove(owner) : fronts.put(owner, now);
+        List<UdpConntrackEntries.Frontend> before = now.isEmpty() ? fronts.remove(owner) : fronts.put(owner, now);
         if (!now.equals(before)) {
             newFronts.addAll(now);
         }
     }
 
-    private static List<UdpConntrackEntries.Front> fronts(List<ServicePort> ports) {
-        List<UdpConntrackEntries.Front> fronts = new ArrayList<>();
+    private static List<UdpConntrackEntries.Frontend> fronts(List<ServicePort> ports) {
+        List<UdpConntrackEntries.Frontend> fronts = new ArrayList<>();
         for (ServicePort port : ports) {
             if (port.protocol() == Protocol.UDP) {
-                Set<UdpConntrackEntries.Place> places =
+                Set<UdpConntrackEntries.Backend> places =
                         Endpoint.answering(port.endpoints().stream()
                                         .filter(Endpoint::serving)
                                         .toList())
                                 .stream()
-                                .map(endpoint -> new UdpConntrackEntries.Place(endpoint.address(), endpoint.port()))
+                                .map(endpoint -> new UdpConntrackEntries.Backend(endpoint.address(), endpoint.port()))
                                 .collect(Collectors.toUnmodifiableSet());
-                ServicePort.Outside outside = port.outside();
+                ServicePort.ExternalAccess outside = port.outside();
                 Stream.of(List.of(port.clusterAddress()), outside.addresses(), outside.balancers())
                         .flatMap(List::stream)
-                        .forEach(address ->
-                                fronts.add(new UdpConntrackEntries.Front(Optional.of(address), port.port(), places)));
+                        .forEach(address -> fronts.add(
+                                new UdpConntrackEntries.Frontend(Optional.of(address), port.port(), places)));
                 if (outside.nodePort() != 0) {
-                    fronts.add(new UdpConntrackEntries.Front(Optional.empty(), outside.nodePort(), places));
+                    fronts.add(new UdpConntrackEntries.Frontend(Optional.empty(), outside.nodePort(), places));
                 }
             }
         }
@@ -161,13 +161,13 @@ final class IpFamilyProxier {
     }
 
     /** Host ports may be as common as 53: only what was sent to the node itself is looked at. */
-    private List<UdpConntrackEntries.Front> hostFronts(List<HostPorts.HostPort> ports) {
+    private List<UdpConntrackEntries.Frontend> hostFronts(List<HostPorts.HostPort> ports) {
         return ports.stream()
                 .filter(port -> port.protocol() == Protocol.UDP)
-                .map(port -> new UdpConntrackEntries.Front(
+                .map(port -> new UdpConntrackEntries.Frontend(
                         Optional.of(port.hostAddress().orElse(site.nodeAddress())),
                         port.hostPort(),
-                        Set.of(new UdpConntrackEntries.Place(port.podAddress(), port.podPort()))))
+                        Set.of(new UdpConntrackEntries.Backend(port.podAddress(), port.podPort()))))
                 .toList();
     }
 
@@ -176,7 +176,7 @@ final class IpFamilyProxier {
         Map<String, OwnerRules> noted = Map.copyOf(changes);
         changes.clear();
         store.apply(noted);
-        List<UdpConntrackEntries.Front> changed = List.copyOf(newFronts);
+        List<UdpConntrackEntries.Frontend> changed = List.copyOf(newFronts);
         newFronts.clear();
         UdpConntrackEntries.forget(family, changed);
     }

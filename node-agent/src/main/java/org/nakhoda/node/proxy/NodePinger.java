@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 /** Pings the other nodes once a second with an ICMP echo. */
 final class NodePinger implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodePinger.class);
-    private static final int LONGEST_ANSWER_MILLIS = 700;
+    private static final int LONGEST_RESPONSE_MILLIS = 700;
     private static final int ASKED_AT_A_TIME = 16;
     private static final ThreadFactory DAEMONS = task -> {
         Thread thread = new Thread(task, "node-calls");
@@ -79,14 +79,14 @@ final class NodePinger implements AutoCloseable {
                         name -> name,
                         name -> CompletableFuture.supplyAsync(() -> answers(addresses.get(name)), asking)));
         return answers.entrySet().stream()
-                .filter(answer -> answer.getValue().join())
+                .filter(response -> response.getValue().join())
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
     }
 
     private static boolean answers(IpAddress address) {
         try {
-            return address.toInetAddress().isReachable(LONGEST_ANSWER_MILLIS);
+            return address.toInetAddress().isReachable(LONGEST_RESPONSE_MILLIS);
         } catch (IOException e) {
             return false;
         }

@@ -53,13 +53,13 @@ final class ProxyRuleset {
      * @param chains all but {@code baseChains}
      * @param containers {@code set} or {@code map} by name
      */
-    record Present(Set<String> baseChains, Set<String> chains, Map<String, String> containers) {
+    record KernelState(Set<String> baseChains, Set<String> chains, Map<String, String> containers) {
         private static final Pattern NAMED =
                 Pattern.compile("^\t(chain|set|map) (\\S+) \\{\\n(\t\ttype \\w+ hook )?", Pattern.MULTILINE);
 
         /** Reads what {@code nft list table} prints. */
-        static Present of(String listing) {
-            Present present = new Present(new TreeSet<>(), new TreeSet<>(), new TreeMap<>());
+        static KernelState of(String listing) {
+            KernelState present = new KernelState(new TreeSet<>(), new TreeSet<>(), new TreeMap<>());
             NAMED.matcher(listing).results().forEach(found -> {
                 if (!found.group(1).equals("chain")) {
                     present.containers.put(found.group(2), found.group(1));
@@ -152,7 +152,7 @@ final class ProxyRuleset {
     }
 
     /** A script after which the table holds all of this and nothing else, but for emptied chains; clients stay known. */
-    String whole(Present present) {
+    String whole(KernelState present) {
         Set<String> wanted = new HashSet<>();
         parts.values().forEach(part -> {
             wanted.addAll(part.chains().keySet());

@@ -102,13 +102,13 @@ final class ProxyRulesetWriter {
         }
     }
 
-    private ProxyRuleset.Present present() {
+    private ProxyRuleset.KernelState present() {
         try {
-            return ProxyRuleset.Present.of(
+            return ProxyRuleset.KernelState.of(
                     nft.run("--terse", "list", "table", ProxyNodeConfig.keyword(family), ProxyRuleset.NAME));
         } catch (IOException e) {
             LOG.debug("Table {} does not exist in nftables yet: {}", ProxyRuleset.table(family), e.getMessage());
-            return ProxyRuleset.Present.of("");
+            return ProxyRuleset.KernelState.of("");
         }
     }
 

@@ -22,7 +22,7 @@ record ServicePort(
         Protocol protocol,
         int port,
         IpAddress clusterAddress,
-        Outside outside,
+        ExternalAccess outside,
         Optional<Duration> affinity,
         boolean internalLocal,
         List<Endpoint> endpoints) {
@@ -34,13 +34,13 @@ record ServicePort(
      * @param nodePort 0 if there is none
      * @param local externalTrafficPolicy Local: only endpoints of this node, which see the client's address
      */
-    record Outside(
+    record ExternalAccess(
             List<IpAddress> addresses,
             List<IpAddress> balancers,
             Optional<List<IpPrefix>> sources,
             int nodePort,
             boolean local) {
-        static final Outside NONE = new Outside(List.of(), List.of(), Optional.empty(), 0, false);
+        static final ExternalAccess NONE = new ExternalAccess(List.of(), List.of(), Optional.empty(), 0, false);
 
         boolean exists() {
             return nodePort != 0 || !addresses.isEmpty() || !balancers.isEmpty();

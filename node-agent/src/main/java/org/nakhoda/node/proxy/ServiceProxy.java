@@ -83,7 +83,7 @@ public final class ServiceProxy implements AutoCloseable {
     private final Object lock = new Object();
 
     @GuardedBy("lock")
-    private Noted noted = Noted.nothing();
+    private PendingChanges noted = PendingChanges.nothing();
 
     private ReservedAddresses reserved;
     private long verifiedAt = System.nanoTime();
@@ -96,9 +96,9 @@ public final class ServiceProxy implements AutoCloseable {
      *
      * @param nodes those that have fallen silent, or speak again
      */
-    private record Noted(Set<ObjectName> services, Set<ObjectName> pods, Set<String> nodes) {
-        static Noted nothing() {
-            return new Noted(new HashSet<>(), new HashSet<>(), new HashSet<>());
+    private record PendingChanges(Set<ObjectName> services, Set<ObjectName> pods, Set<String> nodes) {
+        static PendingChanges nothing() {
+            return new PendingChanges(new HashSet<>(), new HashSet<>(), new HashSet<>());
         }
     }
 
@@ -239,7 +239,7 @@ public final class ServiceProxy implements AutoCloseable {
         }
     }
 
-    private void note(Consumer<Noted> change) {
+    private void note(Consumer<PendingChanges> change) {
         synchronized (lock) {
             change.accept(noted);
         }
@@ -251,10 +251,10 @@ public final class ServiceProxy implements AutoCloseable {
             families.forEach(IpFamilyProxier::doubt);
             trustedUntil = System.nanoTime() + NftTableStamp.REWRITE_INTERVAL.toNanos();
         }
-        Noted changes;
+        PendingChanges changes;
         synchronized (lock) {
             changes = noted;
-            noted = Noted.nothing();
+            noted = PendingChanges.nothing();
         }
         try {
             verify(changes);
@@ -272,7 +272,7 @@ public final class ServiceProxy implements AutoCloseable {
         return Result.after(NftTableStamp.CHECK_INTERVAL);
     }
 
-    private void verify(Noted changes) throws IOException {
+    private void verify(PendingChanges changes) throws IOException {
         // half the interval, so that a timer that fires a little early does not skip a check
         if (System.nanoTime() - verifiedAt < NftTableStamp.CHECK_INTERVAL.toNanos() / 2) {
             return;
@@ -287,7 +287,7 @@ public final class ServiceProxy implements AutoCloseable {
     }
 
     /** When what is reserved changes, the load balancers have to be read again. */
-    private void updateReserved(Noted changes) {
+    private void updateReserved(PendingChanges changes) {
         if (reservedChanged.getAndSet(false)
                 || !changes.pods().isEmpty()
                 || changes.services().contains(name(API_SERVICE))) {
@@ -310,7 +310,7 @@ public final class ServiceProxy implements AutoCloseable {
         }
     }
 
-    private void update(Noted changes) throws IOException {
+    private void update(PendingChanges changes) throws IOException {
         String zone = nodes.get(ObjectName.clusterScoped(settings.nodeName()))
                 .map(node -> node.getMetadata().getLabels())
                 .map(labels -> labels.get(ZONE))

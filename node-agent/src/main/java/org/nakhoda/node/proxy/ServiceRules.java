@@ -36,7 +36,7 @@ final class ServiceRules {
     private void add(ServicePort port) {
         String name = ChainName.of(port);
         EndpointSelection choice = EndpointSelection.of(port.endpoints(), site);
-        ServicePort.Outside outside = port.outside();
+        ServicePort.ExternalAccess outside = port.outside();
         boolean usesLocal = port.internalLocal() || outside.local() && outside.exists();
         boolean usesCluster = !port.internalLocal() || outside.exists();
         if (usesCluster && !choice.cluster().isEmpty()) {
@@ -77,7 +77,7 @@ final class ServiceRules {
     }
 
     private void addOutside(ServicePort port, String name, EndpointSelection choice) {
-        ServicePort.Outside outside = port.outside();
+        ServicePort.ExternalAccess outside = port.outside();
         List<IpAddress> addresses = Stream.concat(outside.addresses().stream(), outside.balancers().stream())
                 .distinct()
                 .toList();
@@ -125,7 +125,7 @@ final class ServiceRules {
         return way;
     }
 
-    private List<String> sources(ServicePort.Outside outside) {
+    private List<String> sources(ServicePort.ExternalAccess outside) {
         String from = site.ip() + " saddr ";
         List<String> checks = new ArrayList<>();
         List<IpPrefix> ranges = outside.sources().orElseThrow();

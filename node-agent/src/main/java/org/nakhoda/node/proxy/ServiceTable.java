@@ -192,7 +192,7 @@ final class ServiceTable {
                         protocol,
                         port.getPort(),
                         clusterAddress,
-                        new ServicePort.Outside(
+                        new ServicePort.ExternalAccess(
                                 external,
                                 free(balancers, protocol, port.getPort()),
                                 sources,

@@ -28,30 +28,30 @@ final class UdpConntrackEntries {
      * @param address empty for any address of the node
      * @param places the endpoints that serve
      */
-    record Front(Optional<IpAddress> address, int port, Set<Place> places) {
-        Front {
+    record Frontend(Optional<IpAddress> address, int port, Set<Backend> places) {
+        Frontend {
             places = Set.copyOf(places);
         }
     }
 
-    record Place(IpAddress address, int port) {}
+    record Backend(IpAddress address, int port) {}
 
     /** Finds routes that lead from a front to somebody who does not serve there. A front without endpoints keeps its flows. */
-    static Predicate<ConntrackRoute> stale(Collection<Front> fronts) {
-        Map<Place, Front> byPlace = new HashMap<>();
-        Map<Integer, Front> byPort = new HashMap<>();
+    static Predicate<ConntrackRoute> stale(Collection<Frontend> fronts) {
+        Map<Backend, Frontend> byPlace = new HashMap<>();
+        Map<Integer, Frontend> byPort = new HashMap<>();
         fronts.stream().filter(front -> !front.places().isEmpty()).forEach(front -> front.address()
                 .ifPresentOrElse(
-                        address -> byPlace.put(new Place(address, front.port()), front),
+                        address -> byPlace.put(new Backend(address, front.port()), front),
                         () -> byPort.put(front.port(), front)));
         return route -> {
-            Front front = byPlace.getOrDefault(new Place(route.address(), route.port()), byPort.get(route.port()));
-            return front != null && !front.places().contains(new Place(route.answering(), route.answeringPort()));
+            Frontend front = byPlace.getOrDefault(new Backend(route.address(), route.port()), byPort.get(route.port()));
+            return front != null && !front.places().contains(new Backend(route.answering(), route.answeringPort()));
         };
     }
 
     /** Makes the kernel forget what is stale. What cannot be forgotten is no reason to stop. */
-    static void forget(Family family, Collection<Front> fronts) {
+    static void forget(Family family, Collection<Frontend> fronts) {
         if (fronts.stream().allMatch(front -> front.places().isEmpty())) {
             return;
         }

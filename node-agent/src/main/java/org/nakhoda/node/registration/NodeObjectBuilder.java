@@ -72,7 +72,7 @@ final class NodeObjectBuilder {
     }
 
     /** What is measured anew each time.  */
-    record Measured(
+    record Measurements(
             List<RuntimeCondition> runtime, List<Image> images, MachineHealth health, long diskTotal, Instant now) {}
 
     Map<String, String> labels() {
@@ -101,7 +101,7 @@ final class NodeObjectBuilder {
                 .build();
     }
 
-    NodeStatus status(NodeStatus before, Measured measured) {
+    NodeStatus status(NodeStatus before, Measurements measured) {
         long cpu = 1000L * MachineInfo.processors();
         long memory = MachineInfo.memoryBytes();
         ResourceList reserved = settings.reserved();
@@ -162,7 +162,7 @@ final class NodeObjectBuilder {
     }
 
     /** What others say about the node, such as its network, is theirs to write. */
-    private static List<NodeCondition> conditions(NodeStatus before, Measured measured) {
+    private static List<NodeCondition> conditions(NodeStatus before, Measurements measured) {
         List<NodeCondition> result = before == null || before.getConditions() == null
                 ? List.of()
                 : before.getConditions().stream()
@@ -182,7 +182,7 @@ final class NodeObjectBuilder {
         }
         for (PressureCondition kind : PressureCondition.values()) {
             boolean holds = measured.health.pressures().contains(kind);
-            PressureCondition.Words words = kind.words(holds);
+            PressureCondition.Wording words = kind.words(holds);
             result = CONDITIONS.with(
                     result,
                     condition(
@@ -195,7 +195,7 @@ final class NodeObjectBuilder {
         return CONDITIONS.with(result, ready(measured));
     }
 
-    private static NodeCondition ready(Measured measured) {
+    private static NodeCondition ready(Measurements measured) {
         List<String> faults = new ArrayList<>();
         for (String required : List.of("RuntimeReady", "NetworkReady")) {
             measured.runtime.stream()

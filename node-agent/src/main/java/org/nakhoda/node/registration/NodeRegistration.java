@@ -53,7 +53,7 @@ public final class NodeRegistration implements AutoCloseable {
     private final NodeObjectBuilder objects;
     private final String name;
     private final boolean lasting;
-    private final Room room;
+    private final CapacitySources room;
     private final InstantSource clock;
     private final EventRecorder events;
     private final Thread loop = new Thread(this::run, "node-status");
@@ -80,7 +80,7 @@ public final class NodeRegistration implements AutoCloseable {
      * @param disk a path on the file system that they use
      * @param equipment adds what it has to a status
      */
-    public record Room(
+    public record CapacitySources(
             Path disk, NodeSettings settings, Supplier<MachineHealth> health, Consumer<NodeStatus> equipment) {}
 
     public NodeRegistration(
@@ -88,7 +88,7 @@ public final class NodeRegistration implements AutoCloseable {
             CriClient cri,
             Address address,
             String runtimeVersion,
-            Room room,
+            CapacitySources room,
             EventRecorder events,
             InstantSource clock) {
         this.client = client;
@@ -281,7 +281,8 @@ public final class NodeRegistration implements AutoCloseable {
             LOG.debug("{}: {}", room.disk, e.toString());
         }
         NodeStatus status = objects.status(
-                before, new NodeObjectBuilder.Measured(conditions, images, room.health.get(), total, clock.instant()));
+                before,
+                new NodeObjectBuilder.Measurements(conditions, images, room.health.get(), total, clock.instant()));
         room.equipment.accept(status);
         return status;
     }

@@ -4,19 +4,22 @@ package org.nakhoda.node.registration;
 public enum PressureCondition {
     MEMORY(
             "MemoryPressure",
-            new Words("InsufficientMemory", "insufficient memory available"),
-            new Words("SufficientMemory", "sufficient memory available")),
-    DISK("DiskPressure", new Words("DiskPressure", "disk pressure"), new Words("NoDiskPressure", "no disk pressure")),
+            new Wording("InsufficientMemory", "insufficient memory available"),
+            new Wording("SufficientMemory", "sufficient memory available")),
+    DISK(
+            "DiskPressure",
+            new Wording("DiskPressure", "disk pressure"),
+            new Wording("NoDiskPressure", "no disk pressure")),
     PROCESSES(
             "PIDPressure",
-            new Words("InsufficientPID", "insufficient PID available"),
-            new Words("SufficientPID", "sufficient PID available"));
+            new Wording("InsufficientPID", "insufficient PID available"),
+            new Wording("SufficientPID", "sufficient PID available"));
 
     private final String type;
-    private final Words present;
-    private final Words absent;
+    private final Wording present;
+    private final Wording absent;
 
-    PressureCondition(String type, Words present, Words absent) {
+    PressureCondition(String type, Wording present, Wording absent) {
         this.type = type;
         this.present = present;
         this.absent = absent;
@@ -27,10 +30,10 @@ public enum PressureCondition {
         return type;
     }
 
-    public Words words(boolean holds) {
+    public Wording words(boolean holds) {
         return holds ? present : absent;
     }
 
     /** What a node has, as a part of a reason and as a part of a sentence. */
-    public record Words(String reason, String text) {}
+    public record Wording(String reason, String text) {}
 }

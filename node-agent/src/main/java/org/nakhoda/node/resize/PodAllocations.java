@@ -27,7 +27,7 @@ public final class PodAllocations {
     private final Object lock = new Object();
     private final Supplier<ResourceList> allocatable;
     private final Consumer<String> wake;
-    private final NodeResourceManager equipment;
+    private final NodeResourceManager resourceManager;
 
     /** In the order in which the pods came, or last began to wait. */
     @GuardedBy("lock")
@@ -41,16 +41,17 @@ public final class PodAllocations {
 
     /**
      * @param wake gets the uid of a pod that is granted what it has waited for
-     * @param equipment which may stand against a resize
+     * @param resourceManager which may stand against a resize
      */
-    public PodAllocations(Supplier<ResourceList> allocatable, Consumer<String> wake, NodeResourceManager equipment) {
-        this.equipment = equipment;
+    public PodAllocations(
+            Supplier<ResourceList> allocatable, Consumer<String> wake, NodeResourceManager resourceManager) {
+        this.resourceManager = resourceManager;
         this.allocatable = allocatable;
         this.wake = wake;
     }
 
     Set<String> withOwnProcessors(Pod pod) {
-        return equipment.withOwnProcessors(pod);
+        return resourceManager.withOwnProcessors(pod);
     }
 
     /** Takes note of what a pod wants now. */
@@ -110,7 +111,7 @@ public final class PodAllocations {
         for (Allocation one : waiting) {
             String uid = one.wanted.getMetadata().getUid();
             Optional<Pending> pending =
-                    equipment.againstResize(one.granted, one.wanted).map(why -> new Pending(true, why));
+                    resourceManager.againstResize(one.granted, one.wanted).map(why -> new Pending(true, why));
             if (pending.isEmpty() && grows(one)) {
                 pending = obstacleLocked(one);
             }

@@ -40,7 +40,7 @@ import org.nakhoda.node.status.NodeOwnedConditions;
  */
 public final class PodResizer {
 
-    private final Means means;
+    private final Dependencies dependencies;
 
     /** Of the running containers, by id. */
     private final Map<String, ResourceRequirements> applied = new HashMap<>();
@@ -52,23 +52,23 @@ public final class PodResizer {
     private boolean underWay;
 
     /** What all pods' resizes share. */
-    public record Means(
+    public record Dependencies(
             PodAllocations allocations,
             CriClient cri,
             PodCgroups cgroups,
             LinuxResources resources,
             PodEvents events) {}
 
-    public PodResizer(Means means) {
-        this.means = means;
+    public PodResizer(Dependencies dependencies) {
+        this.dependencies = dependencies;
     }
 
     /** @return the pod with the sizes that it is granted, which is the one to run */
     public Pod settle(Pod wanted) {
         PodResourceSizes before = granted == null ? PodResourceSizes.reportedIn(wanted) : granted;
-        PodAllocations.Allocation now = means.allocations.settle(wanted);
+        PodAllocations.Allocation now = dependencies.allocations.settle(wanted);
         if (!before.areThoseOf(now.granted())) {
-            means.events.normal(
+            dependencies.events.normal(
                     wanted, "", "ResizeStarted", ResizeMessages.of("started", now.granted(), Optional.empty()));
             underWay = true;
         }
@@ -76,7 +76,7 @@ public final class PodResizer {
                 .map(PodAllocations.Pending::infeasible)
                 .equals(pending.map(PodAllocations.Pending::infeasible))) {
             now.pending()
-                    .ifPresent(why -> means.events.warning(
+                    .ifPresent(why -> dependencies.events.warning(
                             wanted,
                             "",
                             "Resize" + reason(why),
@@ -132,7 +132,7 @@ public final class PodResizer {
             limit(pod, PodCgroupLimits.of(pod).orMore(PodCgroupLimits.of(inForce.givenTo(pod))));
             Optional<String> found = podUsesMore(pod, runtime, inForce).or(() -> update(pod, runtime, inForce));
             if (found.isPresent() && fault.isEmpty()) {
-                means.events.warning(pod, "", "ResizeError", ResizeMessages.of("error", pod, found));
+                dependencies.events.warning(pod, "", "ResizeError", ResizeMessages.of("error", pod, found));
             }
             fault = found;
             if (!inForce(pod, runtime).areThoseOf(pod)) {
@@ -142,17 +142,18 @@ public final class PodResizer {
         fault = Optional.empty();
         limit(pod, PodCgroupLimits.of(pod));
         if (underWay) {
-            means.events.normal(pod, "", "ResizeCompleted", ResizeMessages.of("completed", pod, Optional.empty()));
+            dependencies.events.normal(
+                    pod, "", "ResizeCompleted", ResizeMessages.of("completed", pod, Optional.empty()));
             underWay = false;
         }
         return true;
     }
 
     private void limit(Pod pod, PodCgroupLimits limits) throws IOException {
-        means.cgroups.ensure(
+        dependencies.cgroups.ensure(
                 pod.getMetadata().getUid(),
                 PodResourceRequirements.of(pod.getSpec()).qosClass(),
-                means.allocations.withOwnProcessors(pod).isEmpty() ? limits : limits.unthrottled());
+                dependencies.allocations.withOwnProcessors(pod).isEmpty() ? limits : limits.unthrottled());
     }
 
     /** @return what has kept a container from its size */
@@ -177,11 +178,11 @@ public final class PodResizer {
                 if (used > limit) {
                     return Optional.of(belowUse("container \"" + container.getName() + "\"", limit, used));
                 }
-                LinuxContainerResources.Builder resources = means.resources.of(pod, container).toBuilder();
-                if (means.allocations.withOwnProcessors(pod).contains(container.getName())) {
+                LinuxContainerResources.Builder resources = dependencies.resources.of(pod, container).toBuilder();
+                if (dependencies.allocations.withOwnProcessors(pod).contains(container.getName())) {
                     resources.clearCpuQuota();
                 }
-                means.cri.updateContainerResources(running.get().id(), resources.build());
+                dependencies.cri.updateContainerResources(running.get().id(), resources.build());
                 applied.put(running.get().id(), PodResourceSizes.of(container));
             }
             // one that is still to end has the pod's former limit, and the group cannot shrink below it
@@ -209,7 +210,7 @@ public final class PodResizer {
                 || limit == PodCgroupLimits.of(inForce.givenTo(pod)).memoryBytes()) {
             return Optional.empty();
         }
-        long used = means.cgroups.workingSet(
+        long used = dependencies.cgroups.workingSet(
                 pod.getMetadata().getUid(),
                 PodResourceRequirements.of(pod.getSpec()).qosClass());
         return used > limit ? Optional.of(belowUse("pod", limit, used)) : Optional.empty();
@@ -227,7 +228,7 @@ public final class PodResizer {
     }
 
     private long memoryOf(RuntimeContainer running) {
-        return means.cri.containerStats().stream()
+        return dependencies.cri.containerStats().stream()
                 .filter(stats -> stats.getAttributes().getId().equals(running.id()))
                 .mapToLong(stats -> stats.getMemory().getWorkingSetBytes().getValue())
                 .sum();

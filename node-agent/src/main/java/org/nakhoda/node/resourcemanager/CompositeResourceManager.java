@@ -14,9 +14,9 @@ import org.nakhoda.node.cri.v1.ContainerConfig;
 /** Combines several resource managers, in their order. */
 public record CompositeResourceManager(List<NodeResourceManager> kinds) implements NodeResourceManager {
     @Override
-    public Optional<Refusal> allot(Pod pod) {
+    public Optional<Rejection> allot(Pod pod) {
         for (NodeResourceManager kind : kinds) {
-            Optional<Refusal> refusal = kind.allot(pod);
+            Optional<Rejection> refusal = kind.allot(pod);
             if (refusal.isPresent()) {
                 return refusal;
             }

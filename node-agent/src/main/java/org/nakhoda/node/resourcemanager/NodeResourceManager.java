@@ -15,10 +15,10 @@ import org.nakhoda.node.cri.v1.ContainerConfig;
  */
 public interface NodeResourceManager {
     /** @param reason and message are those of the pod's status */
-    record Refusal(String reason, String message) {}
+    record Rejection(String reason, String message) {}
 
     /** Sets aside what a pod needs that the node has just taken. It is not asked again for a pod that ran before the agent started. */
-    default Optional<Refusal> allot(Pod pod) {
+    default Optional<Rejection> allot(Pod pod) {
         return Optional.empty();
     }
 

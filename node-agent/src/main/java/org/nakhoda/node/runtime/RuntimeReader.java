@@ -107,11 +107,11 @@ public final class RuntimeReader {
     }
 
     /** A read that may find its object gone. */
-    private interface Read<T> {
+    private interface RuntimeCall<T> {
         T run();
     }
 
-    private static <T> Optional<T> unlessGone(Read<T> read) {
+    private static <T> Optional<T> unlessGone(RuntimeCall<T> read) {
         try {
             return Optional.of(read.run());
         } catch (CriException e) {

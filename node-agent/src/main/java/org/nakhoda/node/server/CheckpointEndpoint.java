@@ -26,14 +26,15 @@ public final class CheckpointEndpoint {
     private final PodLookup pods;
     private final RuntimeReader reader;
     private final CriClient cri;
-    private final Path folder;
+    private final Path directory;
     private final InstantSource clock;
 
-    public CheckpointEndpoint(PodLookup pods, RuntimeReader reader, CriClient cri, Path folder, InstantSource clock) {
+    public CheckpointEndpoint(
+            PodLookup pods, RuntimeReader reader, CriClient cri, Path directory, InstantSource clock) {
         this.pods = pods;
         this.reader = reader;
         this.cri = cri;
-        this.folder = folder;
+        this.directory = directory;
         this.clock = clock;
     }
 
@@ -53,11 +54,11 @@ public final class CheckpointEndpoint {
         RuntimeContainer container = reader.read(pod.getMetadata().getUid())
                 .latest(parts.get(2))
                 .orElseThrow(() -> HttpErrorException.notFound("container " + parts.get(2) + " does not exist"));
-        Path archive = archive(folder, parts.get(0), parts.get(1), container.name(), clock.instant());
+        Path archive = archive(directory, parts.get(0), parts.get(1), container.name(), clock.instant());
         try {
             // memory has secrets
             Files.createDirectories(
-                    folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+                    directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
             cri.checkpointContainer(container.id(), archive, limit);
         } catch (IOException | CriException e) {
             throw new HttpErrorException(
@@ -65,14 +66,14 @@ public final class CheckpointEndpoint {
                     "checkpointing of " + String.join("/", parts) + " failed (" + e.getMessage()
                             + "); it needs containerd 2 or CRI-O, and criu on the node");
         }
-        ObjectNode answer = Json.object();
-        answer.putArray("items").add(archive.toString());
-        return answer.toString();
+        ObjectNode response = Json.object();
+        response.putArray("items").add(archive.toString());
+        return response.toString();
     }
 
     /** Named as the kubelet names it. */
-    static Path archive(Path folder, String namespace, String pod, String container, Instant time) {
-        return folder.resolve(PodFiles.segment(
+    static Path archive(Path directory, String namespace, String pod, String container, Instant time) {
+        return directory.resolve(PodFiles.segment(
                 "checkpoint-" + pod + "_" + namespace + "-" + container + "-" + Timestamps.time(time) + ".tar"));
     }
 }

@@ -19,9 +19,10 @@ record ExecPipes(Path folder, String execId) {
      * @return empty if the command has no input, or containerd is done with it
      */
     static Optional<ExecPipes> withInput(Path state, String containerId, String execId) throws IOException {
-        try (Stream<Path> folders =
+        try (Stream<Path> directories =
                 Files.list(state.resolve("containers").resolve(containerId).resolve("io"))) {
-            return folders.map(folder -> new ExecPipes(folder, execId))
+            return directories
+                    .map(folder -> new ExecPipes(folder, execId))
                     .filter(ExecPipes::exist)
                     .findAny();
         } catch (NoSuchFileException e) {

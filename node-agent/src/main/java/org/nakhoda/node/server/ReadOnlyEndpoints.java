@@ -26,7 +26,7 @@ public final class ReadOnlyEndpoints {
 
     private final PodLookup pods;
     private final ContainerLogsEndpoint logs;
-    private final StatsEndpoints figures;
+    private final StatsEndpoints stats;
     private final SystemLogsEndpoint system;
     private final CheckpointEndpoint checkpoints;
     private final String config;
@@ -35,14 +35,14 @@ public final class ReadOnlyEndpoints {
     public ReadOnlyEndpoints(
             PodLookup pods,
             ContainerLogsEndpoint logs,
-            StatsEndpoints figures,
+            StatsEndpoints stats,
             SystemLogsEndpoint system,
             CheckpointEndpoint checkpoints,
             String config,
             KubernetesSerialization serialization) {
         this.pods = pods;
         this.logs = logs;
-        this.figures = figures;
+        this.stats = stats;
         this.system = system;
         this.checkpoints = checkpoints;
         this.config = config;
@@ -57,11 +57,11 @@ public final class ReadOnlyEndpoints {
             case HEALTH -> send(channel, PLAIN, "ok");
             case PODS -> send(channel, JSON, serialization.asJson(list()));
             case CONFIG -> send(channel, JSON, config);
-            case METRICS -> send(channel, METRICS, figures.metrics());
-            case RESOURCE_METRICS -> send(channel, METRICS, figures.resources());
-            case CADVISOR_METRICS -> send(channel, METRICS, figures.cadvisor());
-            case PROBE_METRICS -> send(channel, METRICS, figures.probes());
-            case SUMMARY -> send(channel, JSON, figures.summary(route.query().flag("only_cpu_and_memory")));
+            case METRICS -> send(channel, METRICS, stats.metrics());
+            case RESOURCE_METRICS -> send(channel, METRICS, stats.resources());
+            case CADVISOR_METRICS -> send(channel, METRICS, stats.cadvisor());
+            case PROBE_METRICS -> send(channel, METRICS, stats.probes());
+            case SUMMARY -> send(channel, JSON, stats.summary(route.query().flag("only_cpu_and_memory")));
             default -> throw HttpErrorException.notFound("404 page not found");
         }
     }

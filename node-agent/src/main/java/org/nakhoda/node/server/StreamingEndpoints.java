@@ -77,7 +77,7 @@ public final class StreamingEndpoints {
         if (command.isEmpty()) {
             throw HttpErrorException.badRequest("you must specify at least one command");
         }
-        Wish wish = Wish.of(query);
+        StreamOptions wish = StreamOptions.of(query);
         return cri.exec(ExecRequest.newBuilder()
                 .setContainerId(container.id())
                 .addAllCmd(command)
@@ -89,7 +89,7 @@ public final class StreamingEndpoints {
     }
 
     private String attach(Pod pod, RuntimeContainer container, QueryParameters query) throws HttpErrorException {
-        Wish wish = Wish.of(query);
+        StreamOptions wish = StreamOptions.of(query);
         boolean tty = PodSpecs.container(pod, container.name())
                 .map(Container::getTty)
                 .filter(Boolean.TRUE::equals)
@@ -121,10 +121,10 @@ public final class StreamingEndpoints {
     }
 
     /** The streams that a client wants. A terminal has no error stream of its own. */
-    private record Wish(boolean stdin, boolean stdout, boolean stderr, boolean tty) {
-        static Wish of(QueryParameters query) throws HttpErrorException {
+    private record StreamOptions(boolean stdin, boolean stdout, boolean stderr, boolean tty) {
+        static StreamOptions of(QueryParameters query) throws HttpErrorException {
             boolean tty = query.flag("tty");
-            Wish wish = new Wish(
+            StreamOptions wish = new StreamOptions(
                     query.flag("input", "stdin"),
                     query.flag("output", "stdout"),
                     query.flag("error", "stderr") && !tty,

@@ -28,7 +28,7 @@ public final class TokenAuthorizer {
     private final Semaphore reviewing = new Semaphore(MAX_CONCURRENT_REVIEWS);
     private final Reviews reviews;
     private final InstantSource clock;
-    private final Map<Question, Answer> answers = new ConcurrentHashMap<>();
+    private final Map<ReviewKey, CachedDecision> answers = new ConcurrentHashMap<>();
 
     /** Asks the cluster about somebody. Both may throw {@link KubernetesClientException}. */
     public interface Reviews {
@@ -39,10 +39,10 @@ public final class TokenAuthorizer {
         boolean mayGet(UserInfo user, String subresource);
     }
 
-    private record Question(String token, List<String> subresources) {}
+    private record ReviewKey(String token, List<String> subresources) {}
 
     /** @param problem null if there is none */
-    private record Answer(HttpResponseStatus problem, String message, Instant until) {}
+    private record CachedDecision(HttpResponseStatus problem, String message, Instant until) {}
 
     public TokenAuthorizer(Reviews reviews, InstantSource clock) {
         this.reviews = reviews;
@@ -56,24 +56,24 @@ public final class TokenAuthorizer {
                 || endpoint.subresources().isEmpty()) {
             throw new HttpErrorException(HttpResponseStatus.UNAUTHORIZED, "Unauthorized");
         }
-        Question question =
-                new Question(authorization.substring(SCHEME.length()).strip(), endpoint.subresources());
+        ReviewKey question =
+                new ReviewKey(authorization.substring(SCHEME.length()).strip(), endpoint.subresources());
         Instant now = clock.instant();
-        Answer answer = answers.get(question);
-        if (answer == null || !answer.until().isAfter(now)) {
-            answer = ask(question, now);
+        CachedDecision response = answers.get(question);
+        if (response == null || !response.until().isAfter(now)) {
+            response = ask(question, now);
             answers.values().removeIf(old -> !old.until().isAfter(now));
             // Invalid tokens get only half of the cache, so that they cannot displace the monitors.
-            if (answers.size() < (answer.problem() == null ? MOST_REMEMBERED : MOST_REMEMBERED / 2)) {
-                answers.put(question, answer);
+            if (answers.size() < (response.problem() == null ? MOST_REMEMBERED : MOST_REMEMBERED / 2)) {
+                answers.put(question, response);
             }
         }
-        if (answer.problem() != null) {
-            throw new HttpErrorException(answer.problem(), answer.message());
+        if (response.problem() != null) {
+            throw new HttpErrorException(response.problem(), response.message());
         }
     }
 
-    private Answer ask(Question question, Instant now) throws HttpErrorException {
+    private CachedDecision ask(ReviewKey question, Instant now) throws HttpErrorException {
         if (!reviewing.tryAcquire()) {
             throw new HttpErrorException(
                     HttpResponseStatus.TOO_MANY_REQUESTS, "too many tokens are being checked; try again");
@@ -89,18 +89,18 @@ public final class TokenAuthorizer {
         }
     }
 
-    private Answer review(Question question, Instant now) {
+    private CachedDecision review(ReviewKey question, Instant now) {
         Optional<UserInfo> user = reviews.owner(question.token());
         if (user.isEmpty()) {
-            return new Answer(HttpResponseStatus.UNAUTHORIZED, "Unauthorized", now.plus(REFUSED));
+            return new CachedDecision(HttpResponseStatus.UNAUTHORIZED, "Unauthorized", now.plus(REFUSED));
         }
         if (question.subresources().stream().noneMatch(subresource -> reviews.mayGet(user.get(), subresource))) {
-            return new Answer(
+            return new CachedDecision(
                     HttpResponseStatus.FORBIDDEN,
                     "Forbidden (user=" + user.get().getUsername() + ", verb=get, resource=nodes, subresource(s)=["
                             + String.join(" ", question.subresources()) + "])",
                     now.plus(REFUSED));
         }
-        return new Answer(null, "", now.plus(ALLOWED));
+        return new CachedDecision(null, "", now.plus(ALLOWED));
     }
 }

@@ -28,10 +28,10 @@ import org.slf4j.LoggerFactory;
 public final class StaticPodSource implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StaticPodSource.class);
     private static final Duration EVERY = Duration.ofSeconds(2);
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int URL_EVERY = 10;
 
-    private final Path folder;
+    private final Path directory;
     private final Optional<URI> url;
     private final StaticPodManifests manifests;
     private final Consumer<Pod> wanted;
@@ -39,22 +39,22 @@ public final class StaticPodSource implements AutoCloseable {
     private final Thread reader = new Thread(this::run, "static-pods");
 
     /** By file or URL. */
-    private final Map<String, Read> read = new TreeMap<>();
+    private final Map<String, ParsedManifest> read = new TreeMap<>();
 
     private Set<String> known = Set.of();
     private volatile boolean closed;
 
-    private record Read(ByteBuffer content, List<Pod> pods) {}
+    private record ParsedManifest(ByteBuffer content, List<Pod> pods) {}
 
     /** @param unwanted gets the uid */
     public StaticPodSource(
-            Path folder,
+            Path directory,
             Optional<URI> url,
             String nodeName,
             KubernetesSerialization serialization,
             Consumer<Pod> wanted,
             Consumer<String> unwanted) {
-        this.folder = folder;
+        this.directory = directory;
         this.url = url;
         this.manifests = new StaticPodManifests(nodeName, serialization);
         this.wanted = wanted;
@@ -64,7 +64,7 @@ public final class StaticPodSource implements AutoCloseable {
 
     /** Reads once and goes on looking for changes. */
     public void start() throws IOException {
-        Files.createDirectories(folder);
+        Files.createDirectories(directory);
         url.ifPresent(this::fetch);
         update();
         reader.start();
@@ -81,14 +81,15 @@ public final class StaticPodSource implements AutoCloseable {
             } catch (InterruptedException e) {
                 return;
             } catch (IOException | RuntimeException e) {
-                LOG.warn("Failed to read the static pod manifests in {}: {}", folder, e.toString());
+                LOG.warn("Failed to read the static pod manifests in {}: {}", directory, e.toString());
             }
         }
     }
 
     void update() throws IOException {
         Set<String> origins = new HashSet<>(url.map(URI::toString).stream().toList());
-        try (DirectoryStream<Path> entries = Files.newDirectoryStream(folder, "[!.]*.{yaml,yml,json,YAML,YML,JSON}")) {
+        try (DirectoryStream<Path> entries =
+                Files.newDirectoryStream(directory, "[!.]*.{yaml,yml,json,YAML,YML,JSON}")) {
             for (Path file : entries) {
                 if (Files.isRegularFile(file)) {
                     origins.add(file.toString());
@@ -115,7 +116,7 @@ public final class StaticPodSource implements AutoCloseable {
     }
 
     private void take(byte[] content, String source, String origin) {
-        Read before = read.getOrDefault(origin, new Read(null, List.of()));
+        ParsedManifest before = read.getOrDefault(origin, new ParsedManifest(null, List.of()));
         if (ByteBuffer.wrap(content).equals(before.content)) {
             return;
         }
@@ -125,7 +126,7 @@ public final class StaticPodSource implements AutoCloseable {
         } catch (IllegalArgumentException e) {
             LOG.error("Invalid static pod manifest {}, keeping its previous pods: {}", origin, e.getMessage());
         }
-        read.put(origin, new Read(ByteBuffer.wrap(content), pods));
+        read.put(origin, new ParsedManifest(ByteBuffer.wrap(content), pods));
         Set<String> names = new HashSet<>();
         read.values().stream()
                 .flatMap(one -> one.pods.stream())
@@ -137,8 +138,8 @@ public final class StaticPodSource implements AutoCloseable {
     private void fetch(URI from) {
         try {
             URLConnection connection = from.toURL().openConnection();
-            connection.setConnectTimeout((int) PATIENCE.toMillis());
-            connection.setReadTimeout((int) PATIENCE.toMillis());
+            connection.setConnectTimeout((int) TIMEOUT.toMillis());
+            connection.setReadTimeout((int) TIMEOUT.toMillis());
             try (InputStream in = connection.getInputStream()) {
                 take(in.readNBytes(4 * Yaml.MAX_CHARACTERS), "http", from.toString());
             }

@@ -14,7 +14,11 @@ import org.nakhoda.node.cgroup.CgroupStats;
  * @param network of the node for the root group, and of a pod for its sandbox; else empty
  */
 record CgroupSample(
-        Owner owner, Instant since, CgroupStats usage, Optional<ProcFs.Open> open, List<InterfaceUsage> network) {
+        Owner owner,
+        Instant since,
+        CgroupStats usage,
+        Optional<ProcFs.OpenDescriptors> open,
+        List<InterfaceUsage> network) {
     /**
      * Whose the group is; what does not apply is empty.
      *

@@ -238,11 +238,14 @@ final class ContainerMetrics {
                 "container_threads_max",
                 "Maximum number of threads allowed inside the container, infinity if value is zero",
                 used -> used.tasks().maxThreads());
-        open("container_file_descriptors", "Number of open file descriptors for the container.", ProcFs.Open::files);
-        open("container_sockets", "Number of open sockets for the container.", ProcFs.Open::sockets);
+        open(
+                "container_file_descriptors",
+                "Number of open file descriptors for the container.",
+                ProcFs.OpenDescriptors::files);
+        open("container_sockets", "Number of open sockets for the container.", ProcFs.OpenDescriptors::sockets);
     }
 
-    private void open(String name, String help, ToLongFunction<ProcFs.Open> value) {
+    private void open(String name, String help, ToLongFunction<ProcFs.OpenDescriptors> value) {
         PrometheusText.Family family = text.gauge(name, help);
         for (Row row : rows) {
             row.group().open().ifPresent(open -> family.sample(row.labels(), value.applyAsLong(open)));

@@ -30,13 +30,13 @@ record DiskUsage(long bytes, long inodes) {
     }
 
     /** The files in a folder, as far as they are there; not those in folders below. */
-    static DiskUsage in(Path folder) {
-        return measure(folder, 1);
+    static DiskUsage in(Path directory) {
+        return measure(directory, 1);
     }
 
     /** A directory that only the agent writes to, with everything below it. For what pods write, see {@link #allocated}. */
-    static DiskUsage under(Path folder) {
-        return measure(folder, Integer.MAX_VALUE);
+    static DiskUsage under(Path directory) {
+        return measure(directory, Integer.MAX_VALUE);
     }
 
     /**
@@ -95,10 +95,10 @@ record DiskUsage(long bytes, long inodes) {
         return byPod;
     }
 
-    private static DiskUsage measure(Path folder, int depth) {
+    private static DiskUsage measure(Path directory, int depth) {
         Sum sum = new Sum();
         try {
-            Files.walkFileTree(folder, Set.of(), depth, sum);
+            Files.walkFileTree(directory, Set.of(), depth, sum);
         } catch (IOException e) {
             return NONE;
         }
@@ -110,8 +110,8 @@ record DiskUsage(long bytes, long inodes) {
         private DiskUsage use = NONE;
 
         @Override
-        public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
-            return visitFile(folder, attributes);
+        public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
+            return visitFile(directory, attributes);
         }
 
         @Override
@@ -126,7 +126,7 @@ record DiskUsage(long bytes, long inodes) {
         }
 
         @Override
-        public FileVisitResult postVisitDirectory(Path folder, IOException gone) {
+        public FileVisitResult postVisitDirectory(Path directory, IOException gone) {
             return FileVisitResult.CONTINUE;
         }
     }

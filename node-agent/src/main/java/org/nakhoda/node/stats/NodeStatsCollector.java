@@ -148,7 +148,7 @@ final class NodeStatsCollector {
         List<InterfaceUsage> network = withNetwork && !members.isEmpty()
                 ? processes.network(members.get(0).toString())
                 : List.of();
-        Optional<ProcFs.Open> open = Optional.of(processes.open(members));
+        Optional<ProcFs.OpenDescriptors> open = Optional.of(processes.open(members));
         return groups.usage(owner.id()).map(usage -> new CgroupSample(owner, since, usage, open, network));
     }
 }

@@ -18,7 +18,7 @@ final class ProcFs {
     }
 
     /** How much processes have open. */
-    record Open(long files, long sockets) {}
+    record OpenDescriptors(long files, long sockets) {}
 
     /** The control group of a process: in version 1 that by which the processors' time is counted. */
     Optional<String> group(String process) {
@@ -47,7 +47,7 @@ final class ProcFs {
         }
     }
 
-    Open open(List<Long> processes) {
+    OpenDescriptors open(List<Long> processes) {
         long files = 0;
         long sockets = 0;
         for (long process : processes) {
@@ -60,7 +60,7 @@ final class ProcFs {
                 continue;
             }
         }
-        return new Open(files, sockets);
+        return new OpenDescriptors(files, sockets);
     }
 
     private static boolean isSocket(Path descriptor) {

@@ -38,9 +38,9 @@ final class StorageStatsCollector {
         Map<String, List<VolumeUsage>> volumesByPod = new HashMap<>();
         for (RunningPod running : pods) {
             PodIdentity pod = running.pod();
-            Path folder = files.logs(pod.namespace(), pod.name(), pod.uid());
+            Path directory = files.logs(pod.namespace(), pod.name(), pod.uid());
             for (RunningPod.Member container : running.containers()) {
-                logs.put(container.id(), DiskUsage.in(folder.resolve(container.name())));
+                logs.put(container.id(), DiskUsage.in(directory.resolve(container.name())));
             }
             volumesByPod.put(pod.uid(), volumes.of(pod.uid()));
         }

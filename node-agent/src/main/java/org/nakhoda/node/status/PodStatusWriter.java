@@ -36,10 +36,10 @@ public final class PodStatusWriter implements AutoCloseable {
 
     private final KubernetesClient client;
     private final ControllerRunner<String> runner;
-    private final Map<String, Wanted> wanted = new ConcurrentHashMap<>();
+    private final Map<String, PendingUpdate> wanted = new ConcurrentHashMap<>();
     private final Map<String, JsonNode> written = new ConcurrentHashMap<>();
 
-    private record Wanted(PodIdentity pod, PodStatus status, boolean delete) {}
+    private record PendingUpdate(PodIdentity pod, PodStatus status, boolean delete) {}
 
     public PodStatusWriter(KubernetesClient client, Executor executor) {
         this.client = client;
@@ -61,17 +61,17 @@ public final class PodStatusWriter implements AutoCloseable {
         String uid = pod.getMetadata().getUid();
         JsonNode known = tree(pod.getStatus() == null ? new PodStatus() : pod.getStatus());
         written.putIfAbsent(uid, known);
-        wanted.put(uid, new Wanted(PodIdentity.of(pod), status, delete));
+        wanted.put(uid, new PendingUpdate(PodIdentity.of(pod), status, delete));
         runner.add(uid);
     }
 
     /** The status that a pod was last given; the API may not show it yet. */
     public Optional<PodStatus> last(String uid) {
-        return Optional.ofNullable(wanted.get(uid)).map(Wanted::status);
+        return Optional.ofNullable(wanted.get(uid)).map(PendingUpdate::status);
     }
 
     private Result write(String uid) {
-        Wanted want = wanted.get(uid);
+        PendingUpdate want = wanted.get(uid);
         if (want == null) {
             return Result.done();
         }
@@ -110,7 +110,7 @@ public final class PodStatusWriter implements AutoCloseable {
         return Result.done();
     }
 
-    private boolean isOtherPod(Wanted want, KubernetesClientException failure) {
+    private boolean isOtherPod(PendingUpdate want, KubernetesClientException failure) {
         if (failure.getCode() != HttpURLConnection.HTTP_CONFLICT) {
             return false;
         }

@@ -53,22 +53,22 @@ public record NumaTopology(List<Cpu> cpus, SortedMap<Integer, Long> memory) {
         SortedMap<Integer, Long> memory = new TreeMap<>();
         Map<Integer, Integer> nodeOf = new HashMap<>();
         for (int node : ids(system.resolve("node/online"))) {
-            Path folder = system.resolve("node/node" + node);
-            Matcher total = TOTAL.matcher(Files.readString(folder.resolve("meminfo")));
+            Path directory = system.resolve("node/node" + node);
+            Matcher total = TOTAL.matcher(Files.readString(directory.resolve("meminfo")));
             memory.put(node, total.find() ? 1024 * Long.parseLong(total.group(1)) : 0);
-            ids(folder.resolve("cpulist")).forEach(cpu -> nodeOf.put(cpu, node));
+            ids(directory.resolve("cpulist")).forEach(cpu -> nodeOf.put(cpu, node));
         }
         if (memory.isEmpty()) {
             memory.put(0, memoryBytes);
         }
         List<Cpu> cpus = new ArrayList<>();
         for (int id : CpuSetList.parse(Files.readString(system.resolve("cpu/online")))) {
-            Path folder = system.resolve("cpu/cpu" + id);
-            int socket = first(folder.resolve("topology/core_siblings_list"), 0);
+            Path directory = system.resolve("cpu/cpu" + id);
+            int socket = first(directory.resolve("topology/core_siblings_list"), 0);
             cpus.add(new Cpu(
                     id,
-                    first(folder.resolve("topology/thread_siblings_list"), id),
-                    first(folder.resolve("cache/index3/shared_cpu_list"), socket),
+                    first(directory.resolve("topology/thread_siblings_list"), id),
+                    first(directory.resolve("cache/index3/shared_cpu_list"), socket),
                     nodeOf.getOrDefault(id, memory.firstKey()),
                     socket));
         }

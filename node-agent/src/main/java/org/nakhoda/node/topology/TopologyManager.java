@@ -25,7 +25,7 @@ import org.nakhoda.node.resourcemanager.ResourceAllocationException;
  * one that does.
  */
 public final class TopologyManager implements NodeResourceManager {
-    private record Lack(HintProvider supply, ExclusiveResourceRequest demand) {}
+    private record UnmetRequest(HintProvider supply, ExclusiveResourceRequest demand) {}
 
     private final TopologyPolicy policy;
     private final TopologyScope scope;
@@ -42,7 +42,7 @@ public final class TopologyManager implements NodeResourceManager {
     }
 
     @Override
-    public Optional<Refusal> allot(Pod pod) {
+    public Optional<Rejection> allot(Pod pod) {
         if (lacks(pod).isEmpty()) {
             return Optional.empty();
         }
@@ -54,7 +54,7 @@ public final class TopologyManager implements NodeResourceManager {
                 return Optional.empty();
             } catch (InsufficientResourcesException e) {
                 giveBackLocked(pod);
-                return Optional.of(new Refusal(e.reason(), "Pod was rejected: " + e.getMessage()));
+                return Optional.of(new Rejection(e.reason(), "Pod was rejected: " + e.getMessage()));
             }
         }
     }
@@ -73,20 +73,20 @@ public final class TopologyManager implements NodeResourceManager {
         }
     }
 
-    private List<Lack> lacks(Pod pod) {
+    private List<UnmetRequest> lacks(Pod pod) {
         return Stream.concat(pod.getSpec().getInitContainers().stream(), pod.getSpec().getContainers().stream())
                 .flatMap(container -> supplies.stream().flatMap(supply -> supply.lacking(pod, container).stream()
-                        .map(demand -> new Lack(supply, demand))))
+                        .map(demand -> new UnmetRequest(supply, demand))))
                 .toList();
     }
 
     private void takeLocked(Pod pod) throws InsufficientResourcesException {
-        for (List<Lack> together :
+        for (List<UnmetRequest> together :
                 grouped(lacks(pod), demand -> scope == TopologyScope.POD ? "" : demand.container())) {
             Set<Integer> near = HintMerger.choose(policy, nodes, hints(together))
                     .orElseThrow(() -> new InsufficientResourcesException(
                             "TopologyAffinityError", "Resources cannot be allocated with Topology locality"));
-            for (Lack lack : together) {
+            for (UnmetRequest lack : together) {
                 try {
                     lack.supply.take(lack.demand, near);
                 } catch (IOException e) {
@@ -96,13 +96,13 @@ public final class TopologyManager implements NodeResourceManager {
         }
     }
 
-    private List<List<TopologyHint>> hints(List<Lack> together) {
+    private List<List<TopologyHint>> hints(List<UnmetRequest> together) {
         List<List<TopologyHint>> hints = new ArrayList<>();
         if (policy != TopologyPolicy.NONE) {
-            for (List<Lack> ofResource : grouped(together, ExclusiveResourceRequest::resource)) {
-                Lack first = ofResource.get(0);
+            for (List<UnmetRequest> ofResource : grouped(together, ExclusiveResourceRequest::resource)) {
+                UnmetRequest first = ofResource.get(0);
                 long amount = ExclusiveResourceRequest.mostAtOnce(
-                        ofResource.stream().map(Lack::demand).toList());
+                        ofResource.stream().map(UnmetRequest::demand).toList());
                 first.supply
                         .hints(first.demand.uid(), first.demand.resource(), amount, nodes)
                         .ifPresent(hints::add);
@@ -111,7 +111,8 @@ public final class TopologyManager implements NodeResourceManager {
         return hints;
     }
 
-    private static Collection<List<Lack>> grouped(List<Lack> lacks, Function<ExclusiveResourceRequest, String> key) {
+    private static Collection<List<UnmetRequest>> grouped(
+            List<UnmetRequest> lacks, Function<ExclusiveResourceRequest, String> key) {
         return lacks.stream()
                 .collect(Collectors.groupingBy(lack -> key.apply(lack.demand), LinkedHashMap::new, Collectors.toList()))
                 .values();

@@ -28,16 +28,16 @@ public final class EmptyDirs {
         return source.getMedium() == null ? "" : source.getMedium();
     }
 
-    static Path prepare(Pod pod, Path folder, EmptyDirVolumeSource source, Optional<Long> group)
+    static Path prepare(Pod pod, Path directory, EmptyDirVolumeSource source, Optional<Long> group)
             throws IOException, VolumeException {
-        boolean made = !Files.exists(folder);
-        Files.createDirectories(folder);
-        if (!isOnDisk(source) && !Mount.isAt(folder)) {
+        boolean made = !Files.exists(directory);
+        Files.createDirectories(directory);
+        if (!isOnDisk(source) && !Mount.isAt(directory)) {
             if (medium(source).equals(MEMORY)) {
-                Mounts.ensureMemory(folder, memory(pod, source));
+                Mounts.ensureMemory(directory, memory(pod, source));
             } else {
                 Mounts.hugePages(
-                        folder,
+                        directory,
                         size(
                                 medium(source),
                                 HugePages.of(pod, MachineInfo.hugePages().keySet())));
@@ -45,12 +45,12 @@ public final class EmptyDirs {
             made = true;
         }
         if (made) {
-            FileModes.set(folder, 0777);
+            FileModes.set(directory, 0777);
             if (group.isPresent()) {
-                FsGroupOwnership.giveDirectory(folder, group.get());
+                FsGroupOwnership.giveDirectory(directory, group.get());
             }
         }
-        return folder;
+        return directory;
     }
 
     /** @param requested by the pod */

@@ -24,7 +24,7 @@ public final class FsGroupOwnership {
     /** Each level takes a descriptor and some of the stack. */
     private static final int DEEPEST = 500;
 
-    private static final int OF_FOLDERS = FileModes.SET_GID | 0070;
+    private static final int OF_DIRECTORIES = FileModes.SET_GID | 0070;
     private static final int OF_FILES = 0060;
     private static final int EXECUTABLE = 0111;
 
@@ -62,7 +62,7 @@ public final class FsGroupOwnership {
     /** Only the directory itself, which is all there is to do for a new one. */
     static void giveDirectory(Path directory, long group) throws IOException {
         Files.setAttribute(directory, "unix:gid", (int) group);
-        FileModes.set(directory, FileModes.get(directory) | OF_FOLDERS);
+        FileModes.set(directory, FileModes.get(directory) | OF_DIRECTORIES);
     }
 
     /** Whether {@code fsGroupChangePolicy} lets the volume stay as it is. */
@@ -74,7 +74,7 @@ public final class FsGroupOwnership {
     /** Whether the root is as {@link #give} leaves it. */
     public static boolean isGiven(Path root, long group) throws IOException {
         return Files.getAttribute(root, "unix:gid").equals((int) group)
-                && (FileModes.get(root) & OF_FOLDERS) == OF_FOLDERS;
+                && (FileModes.get(root) & OF_DIRECTORIES) == OF_DIRECTORIES;
     }
 
     /** @param relative the directory's path in the volume, for messages */

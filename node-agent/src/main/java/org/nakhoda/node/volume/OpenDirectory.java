@@ -42,10 +42,10 @@ final class OpenDirectory implements Closeable {
         this.path = path;
     }
 
-    /** @param folder whose path no container can change, such as a volume's root */
-    static OpenDirectory of(Path folder) throws IOException {
+    /** @param directory whose path no container can change, such as a volume's root */
+    static OpenDirectory of(Path directory) throws IOException {
         // by the dot only a folder is opened: a named pipe would wait for its writer
-        FileChannel channel = FileChannel.open(folder.resolve("."), StandardOpenOption.READ);
+        FileChannel channel = FileChannel.open(directory.resolve("."), StandardOpenOption.READ);
         try {
             return new OpenDirectory(channel, descriptor(channel));
         } catch (IOException | RuntimeException e) {
@@ -61,9 +61,9 @@ final class OpenDirectory implements Closeable {
      * <p>The directory is reached through a {@code nodev} bind mount in the mount namespace of a short-lived process. The descriptor keeps
      * that mount alive, and nothing is left behind if the agent dies. Mounts below the directory are not visible.
      */
-    static OpenDirectory withoutDevices(Path folder) throws IOException {
+    static OpenDirectory withoutDevices(Path directory) throws IOException {
         if (!"root".equals(System.getProperty("user.name"))) {
-            return of(folder); // only root can mount, and other users cannot open the node's devices anyway
+            return of(directory); // only root can mount, and other users cannot open the node's devices anyway
         }
         String script =
                 "mount -n --bind \"$1\" \"$1\" && mount -n -o remount,bind,nodev \"$1\" && cd \"$1\" && echo mounted && read end";
@@ -74,7 +74,7 @@ final class OpenDirectory implements Closeable {
                         "-c",
                         script,
                         "sh",
-                        folder.toRealPath().toString())
+                        directory.toRealPath().toString())
                 .redirectErrorStream(true)
                 .start();
         try (BufferedReader output = holder.inputReader()) {
@@ -85,7 +85,7 @@ final class OpenDirectory implements Closeable {
                 }
                 messages.append(' ').append(line);
             }
-            throw new IOException("cannot mount " + folder + " with nodev:" + messages);
+            throw new IOException("cannot mount " + directory + " with nodev:" + messages);
         } finally {
             holder.destroy();
         }
@@ -129,8 +129,8 @@ final class OpenDirectory implements Closeable {
         }
     }
 
-    private static List<Path> names(Path folder) throws IOException {
-        try (Stream<Path> entries = Files.list(folder)) {
+    private static List<Path> names(Path directory) throws IOException {
+        try (Stream<Path> entries = Files.list(directory)) {
             return entries.map(Path::getFileName).toList();
         }
     }

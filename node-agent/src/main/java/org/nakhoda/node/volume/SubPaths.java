@@ -85,11 +85,11 @@ public final class SubPaths {
     }
 
     /** Of the entry itself, reached without following a link. */
-    private static Object identity(OpenDirectory folder, Path below) throws IOException {
+    private static Object identity(OpenDirectory directory, Path below) throws IOException {
         if (below.getNameCount() == 1) {
-            return folder.attributes(below).fileKey();
+            return directory.attributes(below).fileKey();
         }
-        try (OpenDirectory inner = folder.folder(below.getName(0))) {
+        try (OpenDirectory inner = directory.folder(below.getName(0))) {
             return identity(inner, below.subpath(1, below.getNameCount()));
         }
     }
@@ -103,14 +103,14 @@ public final class SubPaths {
     }
 
     /** @param below a path without links, of which only the last part is missing */
-    private static void make(OpenDirectory folder, Path below) throws IOException {
+    private static void make(OpenDirectory directory, Path below) throws IOException {
         boolean last = below.getNameCount() == 1;
         if (last) {
-            Files.createDirectory(folder.path().resolve(below));
+            Files.createDirectory(directory.path().resolve(below));
         }
-        try (OpenDirectory inner = folder.folder(below.getName(0))) {
+        try (OpenDirectory inner = directory.folder(below.getName(0))) {
             if (last) {
-                FileModes.set(inner.path(), 0750 | FileModes.get(folder.path()));
+                FileModes.set(inner.path(), 0750 | FileModes.get(directory.path()));
             } else {
                 make(inner, below.subpath(1, below.getNameCount()));
             }

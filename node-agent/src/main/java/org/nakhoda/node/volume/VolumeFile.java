@@ -32,8 +32,8 @@ public final class VolumeFile {
                 entered.push(OpenDirectory.withoutDevices(volume));
                 return Optional.of(content(find(entered, Path.of(path)), mostBytes));
             } finally {
-                for (OpenDirectory folder : entered) {
-                    folder.close();
+                for (OpenDirectory directory : entered) {
+                    directory.close();
                 }
             }
         } catch (NoSuchFileException e) {
@@ -51,7 +51,7 @@ public final class VolumeFile {
             if (steps == MOST_STEPS) {
                 throw new VolumeException("has too many levels of symbolic links or directories");
             }
-            OpenDirectory folder = entered.element();
+            OpenDirectory directory = entered.element();
             Path name = ahead.pop();
             if (name.toString().equals("..")) {
                 if (entered.size() == 1) {
@@ -59,13 +59,13 @@ public final class VolumeFile {
                 }
                 entered.pop().close();
             } else if (!name.toString().equals(".")) {
-                BasicFileAttributes seen = folder.attributes(name);
+                BasicFileAttributes seen = directory.attributes(name);
                 if (seen.isSymbolicLink()) {
-                    follow(Files.readSymbolicLink(folder.path().resolve(name)), ahead);
+                    follow(Files.readSymbolicLink(directory.path().resolve(name)), ahead);
                 } else if (seen.isDirectory()) {
-                    entered.push(folder.folder(name));
+                    entered.push(directory.folder(name));
                 } else if (seen.isRegularFile() && ahead.isEmpty()) {
-                    return folder.path().resolve(name);
+                    return directory.path().resolve(name);
                 } else {
                     break;
                 }

@@ -82,7 +82,7 @@ public final class VolumeManager {
     private Path existing(Pod pod, String name, KubernetesClientException failure) throws VolumeException {
         String uid = pod.getMetadata().getUid();
         return Stream.of(files.volume(uid, name), files.memoryVolume(uid, name))
-                .filter(folder -> Files.exists(folder.resolve(AtomicWriter.DATA)))
+                .filter(directory -> Files.exists(directory.resolve(AtomicWriter.DATA)))
                 .findFirst()
                 .or(() -> claimed.remembered(pod, name))
                 .orElseThrow(() -> new VolumeException(
@@ -132,16 +132,16 @@ public final class VolumeManager {
                         + " downwardAPI, projected, image, csi, ephemeral and persistentVolumeClaim (of csi, hostPath and local volumes)");
     }
 
-    private Path written(Path folder, VolumePayload payload, Optional<Long> group) throws IOException {
-        if (folder.startsWith(files.memory())) {
+    private Path written(Path directory, VolumePayload payload, Optional<Long> group) throws IOException {
+        if (directory.startsWith(files.memory())) {
             Mounts.ensureMemory(files.memory(), 0);
         }
-        new AtomicWriter(folder, group.orElse(null)).write(payload);
+        new AtomicWriter(directory, group.orElse(null)).write(payload);
         if (group.isPresent()) {
-            Files.setAttribute(folder, "unix:gid", group.get().intValue());
+            Files.setAttribute(directory, "unix:gid", group.get().intValue());
         }
-        FileModes.set(folder, group.isPresent() ? FileModes.SET_GID | 0777 : 0777);
-        return folder;
+        FileModes.set(directory, group.isPresent() ? FileModes.SET_GID | 0777 : 0777);
+        return directory;
     }
 
     /** Whatever its containers say: what the agent writes, and a claim or a driver's volume that the pod uses for reading only. */

@@ -38,7 +38,7 @@ import org.nakhoda.client.connect.ClientConfiguration;
 import org.nakhoda.host.certificate.CertificateFiles;
 import org.nakhoda.host.certificate.CertificateRequestWithKey;
 import org.nakhoda.host.certificate.NodeCertificate;
-import org.nakhoda.node.certificate.NodeCertificateManager.Kept;
+import org.nakhoda.node.certificate.NodeCertificateManager.ManagedCertificate;
 
 /** A node that lives through the lives of its certificates. */
 class NodeCertificateManagerTest {
@@ -60,8 +60,8 @@ class NodeCertificateManagerTest {
         return new NodeCertificateManager("worker-1", List.of(), authority, clock);
     }
 
-    private Kept serving(String address) {
-        return new Kept(
+    private ManagedCertificate serving(String address) {
+        return new ManagedCertificate(
                 NodeCertificate.SERVING,
                 new CertificateFiles(folder, "kubelet"),
                 List.of("worker-1", address),
@@ -156,7 +156,7 @@ class NodeCertificateManagerTest {
         HttpsServer server = serverThatTellsTheClientsSerial();
         ClientCertificateReloader identity = new ClientCertificateReloader();
         CertificateFiles files = new CertificateFiles(folder, "kubelet-client");
-        Kept client = new Kept(
+        ManagedCertificate client = new ManagedCertificate(
                 NodeCertificate.CLIENT, files, List.of(), NodeCertificateManager.Issuer.ANY, identity::changed);
         // both ends of the connection have the machine's clock: the first certificate is an old one
         Instant today = now;

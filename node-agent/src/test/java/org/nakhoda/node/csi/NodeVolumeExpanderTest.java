@@ -27,7 +27,12 @@ class NodeVolumeExpanderTest {
         "2, , Other, ReadWriteMany, 0, NONE"
     })
     void the_node_acts_when_it_is_its_turn(
-            String capacity, String state, String condition, String mode, long known, NodeVolumeExpander.Need need) {
+            String capacity,
+            String state,
+            String condition,
+            String mode,
+            long known,
+            NodeVolumeExpander.ExpansionNeed need) {
         PersistentVolumeClaim claim = new PersistentVolumeClaimBuilder()
                 .withNewMetadata()
                 .endMetadata()

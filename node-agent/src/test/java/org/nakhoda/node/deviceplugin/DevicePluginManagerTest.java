@@ -188,12 +188,12 @@ class DevicePluginManagerTest {
                 Stream.of(containers)
                         .map(one -> one.replaceFirst("\\d", GPU + ": $0"))
                         .toArray(String[]::new));
-        Optional<NodeResourceManager.Refusal> refusal = node.allot(pod);
+        Optional<NodeResourceManager.Rejection> refusal = node.allot(pod);
         List<String> given = new ArrayList<>();
         for (int i = 0; refusal.isEmpty() && i < containers.length; i++) {
             given.add(equipped(node, pod, "c" + i).getEnvs(0).getValue().toStringUtf8());
         }
-        return refusal.map(NodeResourceManager.Refusal::reason).orElse(String.join(" ", given));
+        return refusal.map(NodeResourceManager.Rejection::reason).orElse(String.join(" ", given));
     }
 
     private String counts() {

@@ -137,7 +137,7 @@ class DraManagerTest {
         drivers = new DraDriverRegistry(api, executor, () -> now);
         preparations = new ClaimPreparer(drivers, api, folder.resolve("claims"), boot);
         claims = new DraManager(
-                preparations, drivers, new DraManager.Means(executor, PodEvents.NONE, uid -> {}, uid -> false));
+                preparations, drivers, new DraManager.Dependencies(executor, PodEvents.NONE, uid -> {}, uid -> false));
         drivers.register(new RegisteredPlugin("gpu.example", folder.resolve("dra.sock"), List.of("v1beta1.DRAPlugin")));
         drivers.onChange(changes::release);
     }

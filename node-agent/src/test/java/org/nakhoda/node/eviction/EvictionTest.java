@@ -149,7 +149,7 @@ class EvictionTest {
                 .node();
     }
 
-    private EvictionThresholds.Found after(int seconds, EvictionThresholds shortages, long mebibytes, long ofDisk) {
+    private EvictionThresholds.Breaches after(int seconds, EvictionThresholds shortages, long mebibytes, long ofDisk) {
         now = now.plusSeconds(seconds);
         return shortages.among(
                 Map.of(
@@ -166,7 +166,7 @@ class EvictionTest {
         ThresholdBreach lasting = new ThresholdBreach(Signal.MEMORY, 500 * MIB, 400 * MIB, true);
 
         assertThat(after(0, shortages, 400, 100))
-                .isEqualTo(new EvictionThresholds.Found(List.of(lasting), Optional.empty()));
+                .isEqualTo(new EvictionThresholds.Breaches(List.of(lasting), Optional.empty()));
         assertThat(after(80, shortages, 600, 100).all()).isEmpty();
         assertThat(after(10, shortages, 400, 100).due()).isEmpty();
         assertThat(after(89, shortages, 400, 100).due()).isEmpty();

@@ -27,7 +27,7 @@ import org.nakhoda.node.cri.v1.PullImageRequest;
 import org.nakhoda.node.cri.v1.PullImageResponse;
 import org.nakhoda.node.event.PodEvents;
 import org.nakhoda.node.grpc.UnixServer;
-import org.nakhoda.node.image.ImagePuller.Answer;
+import org.nakhoda.node.image.ImagePuller.ImageState;
 import org.nakhoda.node.spec.PodFixtures;
 
 /** The runtime is the test's own, for a real one cannot be held up between two calls. */
@@ -98,13 +98,13 @@ class ImagePullerTest {
 
     @Test
     void a_pod_that_asks_just_as_its_pull_ends_is_not_told_that_the_image_was_there_already() {
-        assertThat(puller.ask(pod, WISH)).isEqualTo(new Answer.Pulling());
+        assertThat(puller.ask(pod, WISH)).isEqualTo(new ImageState.Pulling());
         StreamObserver<ListImagesResponse> lastStep = listing.join();
 
-        assertThat(puller.ask(pod, WISH)).isEqualTo(new Answer.Pulling());
+        assertThat(puller.ask(pod, WISH)).isEqualTo(new ImageState.Pulling());
 
         answer(lastStep, ListImagesResponse.newBuilder().addImages(IMAGE).build());
         assertThat(woken.join()).isEqualTo(pod.getMetadata().getUid());
-        assertThat(((Answer.Ready) puller.ask(pod, WISH)).pulled()).isPresent();
+        assertThat(((ImageState.Ready) puller.ask(pod, WISH)).pulled()).isPresent();
     }
 }

@@ -22,7 +22,7 @@ import org.nakhoda.api.net.IpPrefix;
 import org.nakhoda.api.net.IpRange;
 import org.nakhoda.api.net.IpRange.Family;
 import org.nakhoda.host.process.HostCommand;
-import org.nakhoda.node.network.NodeBridge.Present;
+import org.nakhoda.node.network.NodeBridge.BridgeState;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -57,7 +57,7 @@ class PodLinksTest {
     @Test
     void pods_of_one_node_reach_each_other_through_it() throws IOException {
         List<IpRange> ranges = ranges(1);
-        String node = node(ranges, Present.NOTHING);
+        String node = node(ranges, BridgeState.NOTHING);
         ArrayNode network = plugins(ranges, 1450);
         String first = pod(node, "first", network);
         String second = pod(node, "second", network);
@@ -79,7 +79,7 @@ class PodLinksTest {
     @Test
     void pods_reach_their_nodes_dns_and_nobody_at_addresses_that_no_pod_has() throws IOException {
         List<IpRange> ranges = ranges(1);
-        String pod = pod(node(ranges, Present.NOTHING), "pod", plugins(ranges, 1500));
+        String pod = pod(node(ranges, BridgeState.NOTHING), "pod", plugins(ranges, 1500));
 
         assertThat(answers(pod, "10.96.0.10")).isTrue();
         assertThat(answers(pod, "fd00:10:96::a")).isTrue();
@@ -90,7 +90,7 @@ class PodLinksTest {
     @Test
     void the_node_accepts_no_router_advertisements_from_pods() throws IOException {
         List<IpRange> ranges = List.of(IpRange.parse("10.244.1.0/24"));
-        String node = node(ranges, Present.NOTHING);
+        String node = node(ranges, BridgeState.NOTHING);
         pod(node, "pod", plugins(ranges, 1500));
 
         // the policy rules recognize a pod's link by this name too
@@ -107,7 +107,7 @@ class PodLinksTest {
         ((ObjectNode) bridged.get(0)).put("type", "bridge").put("bridge", "nakhoda0");
         ((ObjectNode) bridged.get(0)).put("isGateway", true).put("hairpinMode", true);
         String before = pod(node, "before", bridged);
-        upgrade(node, ranges, new Present(true, List.of("10.244.1.1/24"), true));
+        upgrade(node, ranges, new BridgeState(true, List.of("10.244.1.1/24"), true));
         ArrayNode network = plugins(ranges, 1500);
         String after = pod(node, "after", network);
 
@@ -117,7 +117,7 @@ class PodLinksTest {
         assertThat(inside(node, "ip", "link", "show", "master", "nakhoda0")).isBlank();
         assertThat(folder.resolve("10.244.1.0/nakhoda/10.244.1.2")).doesNotExist();
 
-        upgrade(node, ranges, new Present(true, List.of("10.244.1.1/24"), false));
+        upgrade(node, ranges, new BridgeState(true, List.of("10.244.1.1/24"), false));
         assertThat(inside(node, "ip", "-4", "address", "show", "dev", "nakhoda0"))
                 .as("once the last one is gone, its link reaches the node only")
                 .contains("10.244.1.1/32")
@@ -128,8 +128,8 @@ class PodLinksTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void nodes_reach_each_others_pods_on_one_link_and_beyond(boolean sameLink) throws IOException {
-        String one = node(ranges(1), Present.NOTHING);
-        String two = node(ranges(2), Present.NOTHING);
+        String one = node(ranges(1), BridgeState.NOTHING);
+        String two = node(ranges(2), BridgeState.NOTHING);
         run(one, List.of("link add uplink type veth peer uplink netns " + two));
         connect(one, 1, 2, sameLink);
         connect(two, 2, 1, sameLink);
@@ -185,14 +185,14 @@ class PodLinksTest {
         return namespace;
     }
 
-    private String node(List<IpRange> ranges, Present present) throws IOException {
+    private String node(List<IpRange> ranges, BridgeState present) throws IOException {
         String node = namespace("node");
         run(node, List.of("link set lo up"));
         upgrade(node, ranges, present);
         return node;
     }
 
-    private static void upgrade(String node, List<IpRange> ranges, Present present) throws IOException {
+    private static void upgrade(String node, List<IpRange> ranges, BridgeState present) throws IOException {
         run(node, BRIDGE.commands(ranges, present));
         for (var option : BRIDGE.options(ranges, present).entrySet()) {
             inside(node, "bash", "-c", "echo " + option.getValue() + " > /proc/sys/net/" + option.getKey());

@@ -48,7 +48,7 @@ class HttpProbeTest {
         server.stop(0);
     }
 
-    private HttpProbe.Answer get(String path) throws IOException {
+    private HttpProbe.Response get(String path) throws IOException {
         return HttpProbe.get(
                 new HttpProbe.Target(false, "127.0.0.1", server.getAddress().getPort(), path, List.of()),
                 Duration.ofMinutes(1));
@@ -61,7 +61,7 @@ class HttpProbeTest {
 
     @Test
     void another_host_is_not_asked() throws IOException {
-        assertThat(get("/away")).isEqualTo(new HttpProbe.Answer(302, Optional.of("http://elsewhere.invalid/")));
+        assertThat(get("/away")).isEqualTo(new HttpProbe.Response(302, Optional.of("http://elsewhere.invalid/")));
     }
 
     @Test

@@ -90,7 +90,7 @@ class ProxyRulesetTest {
 
         ProxyRuleset next = new ProxyRuleset(Family.IPV4);
         next.change(Map.of("node", BaseRules.of(ProxyNodeFixtures.IPV4), "sticky", sticky));
-        load(stepwise, next.whole(ProxyRuleset.Present.of(list(stepwise, Family.IPV4))));
+        load(stepwise, next.whole(ProxyRuleset.KernelState.of(list(stepwise, Family.IPV4))));
         load(stepwise, next.deletion());
 
         ProxyRuleset made = new ProxyRuleset(Family.IPV4);
@@ -175,7 +175,7 @@ class ProxyRulesetTest {
                 Protocol.values()[i % 3],
                 80,
                 IpAddress.parse((four ? "10.96.1." : "fd00:96::") + (i + 1)),
-                new ServicePort.Outside(
+                new ServicePort.ExternalAccess(
                         List.of(IpAddress.parse(four ? "198.51.100.1" : "2001:db8::1")),
                         List.of(IpAddress.parse((four ? "198.51.100." : "2001:db8::") + (i + 2))),
                         i % 4 == 0

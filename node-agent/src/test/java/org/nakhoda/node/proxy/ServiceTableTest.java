@@ -159,7 +159,7 @@ class ServiceTableTest {
                 .endSpec()
                 .build();
 
-        ServicePort.Outside outside = read(balanced, List.of()).get(0).outside();
+        ServicePort.ExternalAccess outside = read(balanced, List.of()).get(0).outside();
 
         assertThat(outside.balancers())
                 .containsExactly(IpAddress.parse("198.51.100.1"), IpAddress.parse("198.51.100.2"));

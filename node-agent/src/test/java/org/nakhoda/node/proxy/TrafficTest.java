@@ -251,20 +251,20 @@ class TrafficTest {
 
         assertThat(routes).contains(route);
         assertThat(routes.stream()
-                        .filter(UdpConntrackEntries.stale(List.of(new UdpConntrackEntries.Front(
+                        .filter(UdpConntrackEntries.stale(List.of(new UdpConntrackEntries.Frontend(
                                 Optional.of(route.address()),
                                 80,
-                                Set.of(new UdpConntrackEntries.Place(IpAddress.parse("10.244.0.2"), 8080)))))))
+                                Set.of(new UdpConntrackEntries.Backend(IpAddress.parse("10.244.0.2"), 8080)))))))
                 .isEmpty();
         assertThat(routes.stream()
-                        .filter(UdpConntrackEntries.stale(List.of(new UdpConntrackEntries.Front(
+                        .filter(UdpConntrackEntries.stale(List.of(new UdpConntrackEntries.Frontend(
                                 Optional.of(route.address()),
                                 80,
-                                Set.of(new UdpConntrackEntries.Place(IpAddress.parse("10.244.0.3"), 8080)))))))
+                                Set.of(new UdpConntrackEntries.Backend(IpAddress.parse("10.244.0.3"), 8080)))))))
                 .containsExactly(route);
         assertThat(routes.stream()
                         .filter(UdpConntrackEntries.stale(
-                                List.of(new UdpConntrackEntries.Front(Optional.of(route.address()), 80, Set.of())))))
+                                List.of(new UdpConntrackEntries.Frontend(Optional.of(route.address()), 80, Set.of())))))
                 .isEmpty();
 
         network.in(TestNetwork.NODE, route.deletion(Family.IPV4, Protocol.UDP).toArray(String[]::new));
@@ -283,7 +283,7 @@ class TrafficTest {
                                 Protocol.TCP,
                                 80,
                                 IpAddress.parse(address),
-                                new ServicePort.Outside(List.of(), List.of(), Optional.empty(), 30080, false),
+                                new ServicePort.ExternalAccess(List.of(), List.of(), Optional.empty(), 30080, false),
                                 Optional.empty(),
                                 false,
                                 List.of(one))),
@@ -341,7 +341,8 @@ class TrafficTest {
                 Protocol.valueOf(protocol.toUpperCase(Locale.ROOT)),
                 80,
                 IpAddress.parse(ADDRESS),
-                new ServicePort.Outside(List.of(IpAddress.parse(OUTSIDE)), List.of(), Optional.empty(), 30080, local),
+                new ServicePort.ExternalAccess(
+                        List.of(IpAddress.parse(OUTSIDE)), List.of(), Optional.empty(), 30080, local),
                 affinity,
                 false,
                 List.of(endpoints));
@@ -353,7 +354,7 @@ class TrafficTest {
                 Protocol.TCP,
                 80,
                 IpAddress.parse(ADDRESS),
-                new ServicePort.Outside(
+                new ServicePort.ExternalAccess(
                         List.of(),
                         List.of(IpAddress.parse(OUTSIDE)),
                         Optional.of(List.of(IpPrefix.parse(range))),

@@ -87,15 +87,15 @@ class NodeObjectBuilderTest {
 
     private NodeStatus under(PressureCondition... pressures) {
         MachineHealth health = new MachineHealth(Set.of(pressures), List.of(), false);
-        return objects.status(null, new NodeObjectBuilder.Measured(List.of(), List.of(), health, 0, Instant.EPOCH));
+        return objects.status(null, new NodeObjectBuilder.Measurements(List.of(), List.of(), health, 0, Instant.EPOCH));
     }
 
-    private static NodeObjectBuilder.Measured measured(RuntimeCondition network) {
+    private static NodeObjectBuilder.Measurements measured(RuntimeCondition network) {
         RuntimeCondition runtime = RuntimeCondition.newBuilder()
                 .setType("RuntimeReady")
                 .setStatus(true)
                 .build();
-        return new NodeObjectBuilder.Measured(
+        return new NodeObjectBuilder.Measurements(
                 List.of(runtime, network), List.of(), MachineHealth.WELL, 100L << 30, Instant.EPOCH);
     }
 }

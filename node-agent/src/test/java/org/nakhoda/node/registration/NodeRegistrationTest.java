@@ -86,7 +86,8 @@ class NodeRegistrationTest {
                 cri,
                 new NodeRegistration.Address("w1", List.of("10.0.0.7", "fd00::7"), 10250, lasting),
                 "containerd://1",
-                new NodeRegistration.Room(folder, PodFixtures.DEFAULTS, () -> MachineHealth.WELL, status -> {}),
+                new NodeRegistration.CapacitySources(
+                        folder, PodFixtures.DEFAULTS, () -> MachineHealth.WELL, status -> {}),
                 new EventRecorder(client, "kubelet", "w1", executor, clock),
                 clock);
     }

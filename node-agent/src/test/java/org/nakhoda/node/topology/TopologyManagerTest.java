@@ -55,7 +55,7 @@ class TopologyManagerTest {
 
     /** Each container's processors and, after an @, its memory's nodes; or why the pod is refused. */
     private static String placed(NodeResourceManager node, Pod pod) throws ResourceAllocationException {
-        Optional<NodeResourceManager.Refusal> refusal = node.allot(pod);
+        Optional<NodeResourceManager.Rejection> refusal = node.allot(pod);
         if (refusal.isPresent()) {
             return refusal.get().reason();
         }

@@ -36,10 +36,10 @@ final class PendingPodStatusWriter {
     private final InstantSource clock;
 
     /** By uid; a pod is in here for as long as a task is writing to it. */
-    private final Map<String, Told> latest = new ConcurrentHashMap<>();
+    private final Map<String, StatusUpdate> latest = new ConcurrentHashMap<>();
 
     /** @param reason null, as the message, if the condition stays as it is */
-    private record Told(String reason, String message, Optional<String> nominated) {}
+    private record StatusUpdate(String reason, String message, Optional<String> nominated) {}
 
     PendingPodStatusWriter(KubernetesClient client, Lister<Pod> pods, Executor executor, InstantSource clock) {
         this.client = client;
@@ -50,9 +50,9 @@ final class PendingPodStatusWriter {
     }
 
     void tell(PodInfo pod, String reason, String message, Optional<String> nominated) {
-        if (latest.put(pod.uid(), new Told(reason, message, nominated)) == null) {
+        if (latest.put(pod.uid(), new StatusUpdate(reason, message, nominated)) == null) {
             executor.execute(() -> {
-                Told told;
+                StatusUpdate told;
                 do {
                     told = latest.get(pod.uid());
                     write(pod, told);
@@ -65,7 +65,7 @@ final class PendingPodStatusWriter {
         tell(pod, null, null, Optional.of(node));
     }
 
-    private void write(PodInfo info, Told told) {
+    private void write(PodInfo info, StatusUpdate told) {
         Pod pod = pods.get(new ObjectName(info.namespace(), info.name())).orElse(null);
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             try {
@@ -93,7 +93,7 @@ final class PendingPodStatusWriter {
     }
 
     /** Empty if the pod says so already. */
-    private Optional<JsonNode> patch(Pod pod, Told told) {
+    private Optional<JsonNode> patch(Pod pod, StatusUpdate told) {
         Optional<PodCondition> before = pod.getStatus().getConditions().stream()
                 .filter(one -> CONDITION.equals(one.getType()) && "False".equals(one.getStatus()))
                 .findFirst();

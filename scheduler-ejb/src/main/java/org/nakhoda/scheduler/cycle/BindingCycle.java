@@ -9,7 +9,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import org.nakhoda.scheduler.framework.BindingPlugin;
 import org.nakhoda.scheduler.framework.ClusterEvent;
-import org.nakhoda.scheduler.framework.ClusterEvent.OfPod;
+import org.nakhoda.scheduler.framework.ClusterEvent.PodChanged;
 import org.nakhoda.scheduler.framework.SchedulingDecision;
 import org.nakhoda.scheduler.queue.SchedulingQueue;
 import org.nakhoda.scheduler.snapshot.PodInfo;
@@ -41,7 +41,7 @@ final class BindingCycle {
         if (!queue.placed(pod)) {
             cache.forget(pod.uid());
         } else if (binding.survives(() -> plugins.forEach(plugin -> plugin.reserve(pod, placed.on())))) {
-            queue.wake(new OfPod(ClusterEvent.Kind.POD_PLACED, List.of(pod)));
+            queue.wake(new PodChanged(ClusterEvent.Kind.POD_PLACED, List.of(pod)));
             writes.execute(() -> binding.survives(binding::prepare));
         }
     }
@@ -94,7 +94,7 @@ final class BindingCycle {
             plugins.forEach(plugin -> plugin.release(pod));
             cache.forget(pod.uid());
             queue.retry(pod);
-            queue.wake(OfPod.freed(pod));
+            queue.wake(PodChanged.freed(pod));
             String why =
                     "binding to " + placed.node() + " failed: " + Objects.requireNonNullElse(fault.getMessage(), fault);
             if (fault instanceof KubernetesClientException api && api.getCode() == HttpURLConnection.HTTP_NOT_FOUND) {

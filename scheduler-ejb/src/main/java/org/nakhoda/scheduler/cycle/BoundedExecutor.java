@@ -68,8 +68,8 @@ public final class BoundedExecutor implements Executor {
     }
 
     /** Drops what waits and what is still to come, and gives what runs so long to end. */
-    public void close(Duration patience) throws InterruptedException {
-        long end = System.nanoTime() + patience.toNanos();
+    public void close(Duration timeout) throws InterruptedException {
+        long end = System.nanoTime() + timeout.toNanos();
         synchronized (lock) {
             closed = true;
             waiting.clear();

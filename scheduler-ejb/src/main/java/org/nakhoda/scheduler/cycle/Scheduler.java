@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import org.nakhoda.config.scheduler.SchedulerConfiguration;
-import org.nakhoda.scheduler.framework.ClusterEvent.OfPod;
+import org.nakhoda.scheduler.framework.ClusterEvent.PodChanged;
 import org.nakhoda.scheduler.framework.PostFilterResult;
 import org.nakhoda.scheduler.framework.SchedulingDecision;
 import org.nakhoda.scheduler.profile.PluginContext;
@@ -105,7 +105,7 @@ public final class Scheduler {
                     .of(pod)
                     .filter(node -> !node.equals(placed.node()))
                     .isPresent()) {
-                queue.wake(OfPod.freed(pod));
+                queue.wake(PodChanged.freed(pod));
             }
         } else {
             refuse(pod, (SchedulingDecision.Unschedulable) decision, snapshot);
@@ -128,7 +128,7 @@ public final class Scheduler {
         }
         reporter.unschedulable(pod, decision, nominated, standing.get(), profiles.wakesOn(pod, plugins));
         if (before.isPresent() && !before.equals(nominated)) {
-            queue.wake(OfPod.freed(pod));
+            queue.wake(PodChanged.freed(pod));
         }
         if (decision.wayOut() instanceof PostFilterResult.Preemption preemption) {
             preempt(pod, preemption, snapshot);
@@ -141,11 +141,11 @@ public final class Scheduler {
         for (PodInfo other : snapshot.nominations().on(preemption.node())) {
             if (other.priority() < pod.priority()) {
                 cache.withdraw(other.uid());
-                queue.wake(OfPod.freed(other));
+                queue.wake(PodChanged.freed(other));
             }
         }
         for (PodInfo victim : preemption.victims()) {
-            if (victim.life() != PodInfo.Life.PREEMPTED) {
+            if (victim.life() != PodInfo.LifecycleState.PREEMPTED) {
                 cache.condemn(victim, true);
                 writes.execute(() -> disrupt(
                         pod,

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.nakhoda.scheduler.framework.ClusterEvent;
 import org.nakhoda.scheduler.framework.ClusterEvent.Kind;
-import org.nakhoda.scheduler.framework.ClusterEvent.OfPod;
+import org.nakhoda.scheduler.framework.ClusterEvent.PodChanged;
 import org.nakhoda.scheduler.profile.Profiles;
 import org.nakhoda.scheduler.queue.SchedulingQueue;
 import org.nakhoda.scheduler.snapshot.NodeAttributes;
@@ -34,7 +34,7 @@ public final class SchedulerEventHandlers {
             return;
         }
         PodInfo info = PodInfo.of(pod);
-        if (info.life() == PodInfo.Life.ENDED || waits && info.life() != PodInfo.Life.LIVING) {
+        if (info.life() == PodInfo.LifecycleState.ENDED || waits && info.life() != PodInfo.LifecycleState.LIVING) {
             podGone(pod);
         } else if (waits) {
             String nominated = pod.getStatus() == null ? null : pod.getStatus().getNominatedNodeName();
@@ -51,27 +51,27 @@ public final class SchedulerEventHandlers {
     private void bound(PodInfo pod) {
         queue.remove(pod.uid());
         Optional<PodInfo> promised = cache.withdraw(pod.uid());
-        Optional<SchedulerCache.Placed> before = cache.setPod(pod);
-        promised.ifPresent(nominee -> queue.wake(OfPod.freed(nominee)));
+        Optional<SchedulerCache.AssignedPod> before = cache.setPod(pod);
+        promised.ifPresent(nominee -> queue.wake(PodChanged.freed(nominee)));
         if (before.isEmpty() || !before.get().node().equals(pod.nodeName())) {
-            before.ifPresent(elsewhere -> queue.wake(OfPod.freed(elsewhere.pod())));
-            queue.wake(new OfPod(Kind.POD_PLACED, List.of(pod)));
+            before.ifPresent(elsewhere -> queue.wake(PodChanged.freed(elsewhere.pod())));
+            queue.wake(new PodChanged(Kind.POD_PLACED, List.of(pod)));
             return;
         }
         PodInfo known = before.get().pod();
         if (known.requests()
                 .amounts()
                 .anyMatch(had -> had.units() > pod.requests().of(had.resource()))) {
-            queue.wake(OfPod.freed(known));
+            queue.wake(PodChanged.freed(known));
         }
         if (!known.labels().equals(pod.labels()) || known.life() != pod.life()) {
-            queue.wake(new OfPod(Kind.POD_CHANGED, List.of(known, pod)));
+            queue.wake(new PodChanged(Kind.POD_CHANGED, List.of(known, pod)));
         }
     }
 
     public void podGone(Pod pod) {
         queue.remove(pod.getMetadata().getUid());
-        cache.removePod(pod.getMetadata().getUid()).ifPresent(gone -> queue.wake(OfPod.freed(gone)));
+        cache.removePod(pod.getMetadata().getUid()).ifPresent(gone -> queue.wake(PodChanged.freed(gone)));
     }
 
     public void nodeSeen(Node node) {

@@ -17,17 +17,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.nakhoda.client.queue.ObjectName;
-import org.nakhoda.scheduler.device.DeviceAllocator.Pick;
+import org.nakhoda.scheduler.device.DeviceAllocator.ChosenDevice;
 
 /** The devices that were found for some claims on one node. */
 public final class DeviceAllocation {
     private static final int MOST_ALTERNATIVES = 8;
 
     private final List<ResourceClaim> claims;
-    private final List<Pick> picks;
+    private final List<ChosenDevice> picks;
     private final String node;
 
-    DeviceAllocation(List<ResourceClaim> claims, List<Pick> picks, String node) {
+    DeviceAllocation(List<ResourceClaim> claims, List<ChosenDevice> picks, String node) {
         this.claims = claims;
         this.picks = picks;
         this.node = node;
@@ -51,20 +51,21 @@ public final class DeviceAllocation {
     public Map<ObjectName, AllocationResult> results() {
         Map<ObjectName, AllocationResult> results = new HashMap<>();
         for (ResourceClaim claim : claims) {
-            List<Pick> own =
+            List<ChosenDevice> own =
                     picks.stream().filter(pick -> pick.claim() == claim).toList();
             AllocationResult result = new AllocationResult();
             result.setDevices(new DeviceAllocationResult(
                     configuration(
-                            claim, own.stream().map(Pick::demand).distinct().toList()),
+                            claim,
+                            own.stream().map(ChosenDevice::demand).distinct().toList()),
                     own.stream().map(DeviceAllocation::result).toList()));
-            result.setNodeSelector(nodes(own.stream().map(Pick::offer).toList()));
+            result.setNodeSelector(nodes(own.stream().map(ChosenDevice::offer).toList()));
             results.put(ObjectName.of(claim), result);
         }
         return results;
     }
 
-    private static DeviceRequestAllocationResult result(Pick pick) {
+    private static DeviceRequestAllocationResult result(ChosenDevice pick) {
         DeviceRequestAllocationResult result = new DeviceRequestAllocationResult();
         result.setRequest(pick.demand().name());
         result.setDriver(pick.offer().id().driver());

@@ -26,12 +26,12 @@ public final class DeviceAllocator {
 
     private record Request(ResourceClaim claim, List<DeviceRequestAlternative> alternatives) {}
 
-    private record Reached(DevicePool pool, PublishedDevice offer) {}
+    private record ReachableDevice(DevicePool pool, PublishedDevice offer) {}
 
-    private record Candidate(DevicePool pool, Pick pick) {}
+    private record Candidate(DevicePool pool, ChosenDevice pick) {}
 
     /** A device that was chosen; {@code alternative} counts from 0. */
-    record Pick(
+    record ChosenDevice(
             ResourceClaim claim,
             DeviceRequestAlternative demand,
             int alternative,
@@ -65,8 +65,8 @@ public final class DeviceAllocator {
     }
 
     private final class Search {
-        private final List<Reached> reached = new ArrayList<>();
-        private final List<Pick> picks = new ArrayList<>();
+        private final List<ReachableDevice> reached = new ArrayList<>();
+        private final List<ChosenDevice> picks = new ArrayList<>();
         private boolean allKnown = true;
         private int steps;
 
@@ -76,7 +76,7 @@ public final class DeviceAllocator {
                     if (offer.isReachedBy(node)) {
                         allKnown &= pool.complete();
                         if (pool.complete()) {
-                            reached.add(new Reached(pool, offer));
+                            reached.add(new ReachableDevice(pool, offer));
                         }
                     }
                 }
@@ -107,9 +107,9 @@ public final class DeviceAllocator {
         private List<Candidate> candidates(ResourceClaim claim, DeviceRequestAlternative demand, int alternative)
                 throws ExpressionException {
             List<Candidate> fit = new ArrayList<>();
-            for (Reached one : reached) {
-                Optional<Pick> pick = demand.holding(claim, one.offer())
-                        .map(holding -> new Pick(claim, demand, alternative, one.offer(), holding))
+            for (ReachableDevice one : reached) {
+                Optional<ChosenDevice> pick = demand.holding(claim, one.offer())
+                        .map(holding -> new ChosenDevice(claim, demand, alternative, one.offer(), holding))
                         .filter(it -> demand.wantsAll() || isFree(it));
                 if (pick.isPresent() && demand.selects(one.offer())) {
                     fit.add(new Candidate(one.pool(), pick.get()));
@@ -134,7 +134,7 @@ public final class DeviceAllocator {
             return false;
         }
 
-        private boolean isFree(Pick pick) {
+        private boolean isFree(ChosenDevice pick) {
             if (pick.demand().administers()) {
                 return true;
             }
@@ -151,7 +151,7 @@ public final class DeviceAllocator {
                     all.add(one);
                 }
             }
-            for (Pick pick : picks) {
+            for (ChosenDevice pick : picks) {
                 if (!pick.demand().administers() && pick.offer().id().equals(device)) {
                     all.add(pick.holding());
                 }
@@ -160,8 +160,8 @@ public final class DeviceAllocator {
         }
 
         @SuppressWarnings("ReferenceEquality")
-        private boolean isAllowed(Pick pick, DevicePool pool) {
-            List<Pick> ofClaim = picks.stream()
+        private boolean isAllowed(ChosenDevice pick, DevicePool pool) {
+            List<ChosenDevice> ofClaim = picks.stream()
                     .filter(other -> other.claim() == pick.claim())
                     .toList();
             return ofClaim.size() < MOST_DEVICES
@@ -175,7 +175,7 @@ public final class DeviceAllocator {
         }
     }
 
-    private static boolean keeps(DeviceConstraint constraint, Pick pick, List<Pick> others) {
+    private static boolean keeps(DeviceConstraint constraint, ChosenDevice pick, List<ChosenDevice> others) {
         if (!pick.demand().isAmong(constraint.getRequests())) {
             return true;
         }

@@ -104,7 +104,7 @@ public final class SchedulingExplanation {
     }
 
     private void refusal(List<Rejection> group, int named) {
-        record Near(Rejection rejection, double distance) {}
+        record NearMiss(Rejection rejection, double distance) {}
         ObjectNode refusal = decision.withArrayProperty("refusals")
                 .addObject()
                 .put("plugin", group.get(0).plugin())
@@ -113,10 +113,10 @@ public final class SchedulingExplanation {
                 .map(reason -> cut(reason, LONGEST_REMEDY))
                 .forEach(refusal.putArray("reasons")::add);
         group.stream()
-                .map(one -> new Near(one, one.by().distance(one.of())))
-                .sorted(Comparator.comparingDouble(Near::distance))
+                .map(one -> new NearMiss(one, one.by().distance(one.of())))
+                .sorted(Comparator.comparingDouble(NearMiss::distance))
                 .limit(named)
-                .map(Near::rejection)
+                .map(NearMiss::rejection)
                 .forEach(one -> refusal.withArrayProperty("nodes")
                         .addObject()
                         .put("name", one.node())

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.function.Function;
-import org.nakhoda.scheduler.explain.SimulatedPlacement.Fate;
+import org.nakhoda.scheduler.explain.SimulatedPlacement.Outcome;
 import org.nakhoda.scheduler.framework.PostFilterResult;
 import org.nakhoda.scheduler.framework.SchedulingDecision;
 import org.nakhoda.scheduler.profile.Profile;
@@ -28,15 +28,15 @@ public final class SchedulingSimulation {
     private final Profiles profiles;
     private final Function<PodInfo, Optional<Pod>> whole;
     private final List<SimulatedPlacement> outcomes = new ArrayList<>();
-    private final Queue<Applicant> queue = new PriorityQueue<>(
-            Comparator.<Applicant>comparingInt(one -> one.pod().priority())
+    private final Queue<SimulatedPod> queue = new PriorityQueue<>(
+            Comparator.<SimulatedPod>comparingInt(one -> one.pod().priority())
                     .reversed()
-                    .thenComparingInt(Applicant::turn));
+                    .thenComparingInt(SimulatedPod::turn));
     private int turns;
     private int position;
 
     /** @param news whether it is worth telling that the pod waits */
-    private record Applicant(PodInfo pod, String from, boolean news, int turn) {}
+    private record SimulatedPod(PodInfo pod, String from, boolean news, int turn) {}
 
     /**
      * @param profiles of its own, for plugins remember what they have promised
@@ -49,7 +49,7 @@ public final class SchedulingSimulation {
         this.whole = whole;
         pending.stream()
                 .filter(pod -> !cluster.isPlaced(pod.uid()))
-                .forEach(pod -> queue.add(new Applicant(pod, "", false, turns++)));
+                .forEach(pod -> queue.add(new SimulatedPod(pod, "", false, turns++)));
     }
 
     /** As {@code kubectl drain}: the pods of DaemonSets and static ones stay. */
@@ -100,7 +100,7 @@ public final class SchedulingSimulation {
         cluster.removePod(uid);
         queue.removeIf(one -> one.pod().uid().equals(uid));
         tell(
-                Fate.EVICTED,
+                Outcome.EVICTED,
                 PodInfo.of(pod),
                 Objects.requireNonNullElse(pod.getSpec().getNodeName(), ""),
                 "",
@@ -110,10 +110,10 @@ public final class SchedulingSimulation {
     /** Lets all pods that wait have their turn. */
     public List<SimulatedPlacement> run() {
         while (!queue.isEmpty()) {
-            List<Applicant> refused = new ArrayList<>();
+            List<SimulatedPod> refused = new ArrayList<>();
             Map<String, String> reasons = new HashMap<>();
             boolean progress = false;
-            for (Applicant next = queue.poll(); next != null; next = queue.poll()) {
+            for (SimulatedPod next = queue.poll(); next != null; next = queue.poll()) {
                 Optional<String> why = place(next);
                 if (why.isPresent()) {
                     refused.add(next);
@@ -126,9 +126,9 @@ public final class SchedulingSimulation {
                 queue.addAll(refused);
             } else {
                 refused.stream()
-                        .filter(Applicant::news)
+                        .filter(SimulatedPod::news)
                         .forEach(one -> tell(
-                                Fate.WAITS,
+                                Outcome.WAITS,
                                 one.pod(),
                                 one.from(),
                                 "",
@@ -139,7 +139,7 @@ public final class SchedulingSimulation {
     }
 
     /** @return why not */
-    private Optional<String> place(Applicant applicant) {
+    private Optional<String> place(SimulatedPod applicant) {
         PodInfo pod = applicant.pod();
         Profile profile = profiles.of(pod);
         SchedulingDecision decision = profile.framework().decide(pod, cluster.snapshot(), position);
@@ -153,7 +153,7 @@ public final class SchedulingSimulation {
             position += placed.feasible() + placed.rejections().size();
             cluster.assume(pod, placed.node());
             profile.binders().forEach(plugin -> plugin.reserve(pod, placed.on()));
-            tell(applicant.from().isEmpty() ? Fate.STARTS : Fate.MOVES, pod, applicant.from(), placed.node(), "");
+            tell(applicant.from().isEmpty() ? Outcome.STARTS : Outcome.MOVES, pod, applicant.from(), placed.node(), "");
             return Optional.empty();
         }
         return Optional.of(((SchedulingDecision.Unschedulable) decision).message());
@@ -162,12 +162,12 @@ public final class SchedulingSimulation {
     /** @param why empty where the change itself is the reason */
     private void evict(PodInfo pod, String node, String why) {
         cluster.removePod(pod.uid());
-        if (pod.life() != PodInfo.Life.LIVING) {
+        if (pod.life() != PodInfo.LifecycleState.LIVING) {
             return;
         }
         Optional<Pod> renewed = whole.apply(pod).filter(ReplacementPods::isMadeAnew);
         if (renewed.isEmpty() || !why.isEmpty()) {
-            tell(Fate.EVICTED, pod, node, "", why.isEmpty() ? "no controller would recreate it" : why);
+            tell(Outcome.EVICTED, pod, node, "", why.isEmpty() ? "no controller would recreate it" : why);
         }
         renewed.ifPresent(found -> apply(ReplacementPods.like(found, pod.name()), node));
     }
@@ -176,15 +176,15 @@ public final class SchedulingSimulation {
         PodInfo info = PodInfo.of(pod);
         if (!profiles.serve(pod.getSpec())) {
             tell(
-                    Fate.WAITS,
+                    Outcome.WAITS,
                     info,
                     from,
                     "",
                     "it uses the scheduler " + pod.getSpec().getSchedulerName() + ", which is not simulated");
         } else if (profiles.holdsBack(info)) {
-            tell(Fate.WAITS, info, from, "", "it has scheduling gates");
+            tell(Outcome.WAITS, info, from, "", "it has scheduling gates");
         } else {
-            queue.add(new Applicant(info, from, true, turns++));
+            queue.add(new SimulatedPod(info, from, true, turns++));
         }
     }
 
@@ -194,7 +194,7 @@ public final class SchedulingSimulation {
                 .orElseThrow(() -> new NoSuchElementException("node " + name + " not found"));
     }
 
-    private void tell(Fate fate, PodInfo pod, String from, String to, String message) {
+    private void tell(Outcome fate, PodInfo pod, String from, String to, String message) {
         outcomes.add(new SimulatedPlacement(fate, pod.namespace(), pod.name(), from, to, message));
     }
 }

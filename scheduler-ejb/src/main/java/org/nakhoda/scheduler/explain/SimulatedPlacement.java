@@ -7,8 +7,8 @@ package org.nakhoda.scheduler.explain;
  * @param to the node that it would get; empty for none
  * @param message why, where that is not plain
  */
-public record SimulatedPlacement(Fate fate, String namespace, String name, String from, String to, String message) {
-    public enum Fate {
+public record SimulatedPlacement(Outcome fate, String namespace, String name, String from, String to, String message) {
+    public enum Outcome {
         WAITS,
         EVICTED,
         MOVES,

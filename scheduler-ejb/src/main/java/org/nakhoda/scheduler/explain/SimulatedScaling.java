@@ -39,7 +39,7 @@ final class SimulatedScaling {
         var selector = org.nakhoda.api.selector.LabelSelector.fromObject(spec.path("selector"));
         List<Pod> newestFirst = pods.inNamespace(namespace).stream()
                 .filter(pod -> selector.matches(pod.getMetadata().getLabels())
-                        && PodInfo.of(pod).life() == PodInfo.Life.LIVING)
+                        && PodInfo.of(pod).life() == PodInfo.LifecycleState.LIVING)
                 .sorted(Comparator.<Pod, String>comparing(
                                 pod -> pod.getMetadata().getCreationTimestamp())
                         .thenComparing(pod -> pod.getMetadata().getName())

@@ -127,7 +127,7 @@ public final class WhatIfController implements AutoCloseable {
                     .put("message", Objects.requireNonNullElse(e.getMessage(), e.toString()));
         }
         ObjectNode status = Json.object().put("phase", WhatIfKind.ANSWERED);
-        for (SimulatedPlacement.Fate fate : SimulatedPlacement.Fate.values()) {
+        for (SimulatedPlacement.Outcome fate : SimulatedPlacement.Outcome.values()) {
             status.put(
                     word(fate),
                     outcomes.stream().filter(one -> one.fate() == fate).count());
@@ -149,7 +149,7 @@ public final class WhatIfController implements AutoCloseable {
         return status;
     }
 
-    private static String word(SimulatedPlacement.Fate fate) {
+    private static String word(SimulatedPlacement.Outcome fate) {
         return fate.name().toLowerCase(Locale.ROOT);
     }
 

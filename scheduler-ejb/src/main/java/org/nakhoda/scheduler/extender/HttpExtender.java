@@ -92,19 +92,19 @@ public final class HttpExtender implements Extender {
     public Map<String, FilterResult.Rejected> filter(PodInfo pod, List<NodeInfo> feasible) {
         Map<String, FilterResult.Rejected> rejected = new HashMap<>();
         ask(configuration.filterVerb(), pod, configuration.ignorable(), question -> show(feasible, question))
-                .ifPresent(answer -> {
+                .ifPresent(response -> {
                     Set<String> kept = new HashSet<>();
-                    field(answer, "NodeNames").forEach(name -> kept.add(name.asString("")));
-                    field(answer, "Nodes")
+                    field(response, "NodeNames").forEach(name -> kept.add(name.asString("")));
+                    field(response, "Nodes")
                             .path("items")
                             .forEach(node -> kept.add(JsonTree.text(node, "metadata", "name")));
                     feasible.stream()
                             .map(NodeInfo::name)
                             .filter(name -> !kept.contains(name))
                             .forEach(name -> {
-                                JsonNode forGood = field(answer, "FailedAndUnresolvableNodes")
+                                JsonNode forGood = field(response, "FailedAndUnresolvableNodes")
                                         .path(name);
-                                String reason = forGood.asString(field(answer, "FailedNodes")
+                                String reason = forGood.asString(field(response, "FailedNodes")
                                         .path(name)
                                         .asString("node(s) were rejected by an extender"));
                                 rejected.put(
@@ -118,7 +118,7 @@ public final class HttpExtender implements Extender {
     public Map<String, Long> prioritize(PodInfo pod, List<NodeInfo> feasible) {
         Map<String, Long> scores = new HashMap<>();
         ask(configuration.prioritizeVerb(), pod, true, question -> show(feasible, question))
-                .ifPresent(answer -> answer.forEach(one -> scores.put(
+                .ifPresent(response -> response.forEach(one -> scores.put(
                         field(one, "Host").asString(""),
                         field(one, "Score").asLong(0) * configuration.weight() * SCALE)));
         return scores;
@@ -132,9 +132,9 @@ public final class HttpExtender implements Extender {
                         pod,
                         configuration.ignorable(),
                         question -> showVictims(candidates, question))
-                .map(answer -> candidates.stream()
+                .map(response -> candidates.stream()
                         .map(one -> agreed(
-                                one, field(answer, "NodeNameToMetaVictims").path(one.node()), snapshot))
+                                one, field(response, "NodeNameToMetaVictims").path(one.node()), snapshot))
                         .filter(one -> !one.victims().isEmpty())
                         .toList())
                 .orElse(candidates);
@@ -154,8 +154,8 @@ public final class HttpExtender implements Extender {
     }
 
     private static PostFilterResult.Preemption agreed(
-            PostFilterResult.Preemption proposed, JsonNode answer, Snapshot snapshot) {
-        Set<String> uids = field(answer, "Pods")
+            PostFilterResult.Preemption proposed, JsonNode response, Snapshot snapshot) {
+        Set<String> uids = field(response, "Pods")
                 .valueStream()
                 .map(one -> field(one, "UID").asString(""))
                 .collect(Collectors.toSet());
@@ -164,7 +164,7 @@ public final class HttpExtender implements Extender {
                 snapshot.node(proposed.node()).orElseThrow().pods().stream()
                         .filter(pod -> uids.contains(pod.uid()))
                         .toList(),
-                field(answer, "NumPDBViolations").asInt(0));
+                field(response, "NumPDBViolations").asInt(0));
     }
 
     @Override

@@ -58,9 +58,9 @@ public sealed interface ClusterEvent {
     }
 
     /** @param states the pod as it was and as it is, as far as it took room */
-    record OfPod(Kind kind, List<PodInfo> states) implements ClusterEvent {
-        public static OfPod freed(PodInfo pod) {
-            return new OfPod(Kind.POD_FREED, List.of(pod));
+    record PodChanged(Kind kind, List<PodInfo> states) implements ClusterEvent {
+        public static PodChanged freed(PodInfo pod) {
+            return new PodChanged(Kind.POD_FREED, List.of(pod));
         }
 
         public boolean any(Predicate<PodInfo> test) {

@@ -49,7 +49,7 @@ public interface FilterPlugin extends Plugin {
     }
 
     /** A pre-filter's answer when no node can help: the reason lies with the pod, and no node is looked at. */
-    record Refusal(String reason) implements NodeFilter {
+    record PodRejection(String reason) implements NodeFilter {
         @Override
         public FilterResult filter(NodeInfo node) {
             return FilterResult.unresolvable(reason);

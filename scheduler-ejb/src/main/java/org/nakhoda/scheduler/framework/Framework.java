@@ -88,7 +88,7 @@ public record Framework(
         for (NodeInfo node : feasible) {
             FilterResult.Rejected verdict = refused.get(node.name());
             if (verdict != null) {
-                NodeFilter by = new FilterPlugin.Refusal("the extender must accept it");
+                NodeFilter by = new FilterPlugin.PodRejection("the extender must accept it");
                 rejections.add(new Rejection(node, extender.name(), verdict, by));
             }
         }

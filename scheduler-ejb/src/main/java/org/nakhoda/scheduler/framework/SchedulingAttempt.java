@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.nakhoda.scheduler.framework.FilterPlugin.NodeFilter;
-import org.nakhoda.scheduler.framework.FilterPlugin.Refusal;
+import org.nakhoda.scheduler.framework.FilterPlugin.PodRejection;
 import org.nakhoda.scheduler.framework.SchedulingDecision.Rejection;
 import org.nakhoda.scheduler.snapshot.NodeInfo;
 import org.nakhoda.scheduler.snapshot.PodInfo;
@@ -15,22 +15,22 @@ import org.nakhoda.scheduler.snapshot.Snapshot;
 public final class SchedulingAttempt {
     private final PodInfo pod;
     private final Snapshot snapshot;
-    private final List<Judge> judges = new ArrayList<>();
+    private final List<PluginFilter> judges = new ArrayList<>();
 
-    private record Judge(String plugin, NodeFilter filter) {}
+    private record PluginFilter(String plugin, NodeFilter filter) {}
 
     SchedulingAttempt(PodInfo pod, Snapshot snapshot, List<FilterPlugin> plugins) {
         this.pod = pod;
         this.snapshot = snapshot;
         for (FilterPlugin plugin : plugins) {
             NodeFilter filter = plugin.preFilter(pod, snapshot);
-            if (filter instanceof Refusal) {
+            if (filter instanceof PodRejection) {
                 judges.clear();
-                judges.add(new Judge(plugin.name(), filter));
+                judges.add(new PluginFilter(plugin.name(), filter));
                 return;
             }
             if (filter != NodeFilter.SKIP) {
-                judges.add(new Judge(plugin.name(), filter));
+                judges.add(new PluginFilter(plugin.name(), filter));
             }
         }
     }
@@ -45,7 +45,7 @@ public final class SchedulingAttempt {
 
     /** Why no node is looked at, if so. */
     Optional<String> refusal() {
-        return !judges.isEmpty() && judges.get(0).filter() instanceof Refusal refusal
+        return !judges.isEmpty() && judges.get(0).filter() instanceof PodRejection refusal
                 ? Optional.of(refusal.reason())
                 : Optional.empty();
     }
@@ -75,7 +75,7 @@ public final class SchedulingAttempt {
                 .orElse(List.of());
     }
 
-    private Optional<Judge> narrowing() {
+    private Optional<PluginFilter> narrowing() {
         return judges.stream()
                 .filter(judge -> judge.filter().only().isPresent())
                 .findFirst();
@@ -100,7 +100,7 @@ public final class SchedulingAttempt {
 
     private Optional<Rejection> firstRejection(NodeInfo node) {
         for (int i = 0; i < judges.size(); i++) {
-            Judge judge = judges.get(i);
+            PluginFilter judge = judges.get(i);
             if (judge.filter().filter(node) instanceof FilterResult.Rejected rejected) {
                 return Optional.of(new Rejection(node, judge.plugin(), rejected, judge.filter()));
             }

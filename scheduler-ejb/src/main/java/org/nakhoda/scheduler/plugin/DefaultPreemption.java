@@ -103,7 +103,7 @@ public final class DefaultPreemption implements PostFilterPlugin {
                 .filter(hopeful::contains)
                 .stream()
                 .flatMap(node -> node.pods().stream())
-                .anyMatch(other -> other.life() == PodInfo.Life.PREEMPTED
+                .anyMatch(other -> other.life() == PodInfo.LifecycleState.PREEMPTED
                         && other.priority() < attempt.pod().priority());
     }
 

@@ -48,7 +48,7 @@ public final class DynamicResources implements FilterPlugin, ScorePlugin, PostFi
     private final Duration bindingTimeout;
 
     /** To pods that are not bound yet, by their uids. */
-    private final Map<String, PodDeviceRequirements.Promise> promised = new ConcurrentHashMap<>();
+    private final Map<String, PodDeviceRequirements.DeviceReservation> promised = new ConcurrentHashMap<>();
 
     /** @param bindingTimeout for devices that a driver has to attach */
     public DynamicResources(DeviceCache cache, Binder binder, Duration bindingTimeout) {
@@ -68,7 +68,7 @@ public final class DynamicResources implements FilterPlugin, ScorePlugin, PostFi
         try {
             return new PodDeviceRequirements(pod, cache, ofOthers);
         } catch (NoSuchElementException e) {
-            return new Refusal(e.getMessage());
+            return new PodRejection(e.getMessage());
         }
     }
 
@@ -122,7 +122,7 @@ public final class DynamicResources implements FilterPlugin, ScorePlugin, PostFi
 
     @Override
     public CompletionStage<Void> preBind(PodInfo pod, String node) {
-        PodDeviceRequirements.Promise promise = promised.get(pod.uid());
+        PodDeviceRequirements.DeviceReservation promise = promised.get(pod.uid());
         if (promise == null) {
             return CompletableFuture.completedStage(null);
         }
@@ -145,7 +145,7 @@ public final class DynamicResources implements FilterPlugin, ScorePlugin, PostFi
 
     @Override
     public boolean mayHelp(ClusterEvent event, PodInfo pod) {
-        if (event instanceof ClusterEvent.OfPod freed) {
+        if (event instanceof ClusterEvent.PodChanged freed) {
             // its binding has failed; the claims of one that was bound tell of themselves
             return freed.any(other -> other.wishes() != null && PodDeviceRequirements.concern(other, cache));
         }

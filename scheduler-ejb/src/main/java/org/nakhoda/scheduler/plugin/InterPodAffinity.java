@@ -53,10 +53,10 @@ public final class InterPodAffinity implements FilterPlugin, ScorePlugin {
                         && shunning.isEmpty()
                         && snapshot.nominations().isEmpty()
                 ? NodeFilter.SKIP
-                : new Neighbours(pod, snapshot, shunning);
+                : new AffinityFilter(pod, snapshot, shunning);
     }
 
-    private static final class Neighbours implements NodeFilter {
+    private static final class AffinityFilter implements NodeFilter {
         private final PodAffinityTerms terms;
         private final TopologyCounts companions;
         private final TopologyCounts shunned;
@@ -65,7 +65,7 @@ public final class InterPodAffinity implements FilterPlugin, ScorePlugin {
         /** Pods that ask for each other have to begin somewhere. */
         private final boolean mayBeFirst;
 
-        Neighbours(PodInfo pod, Snapshot snapshot, TopologyCounts shunning) {
+        AffinityFilter(PodInfo pod, Snapshot snapshot, TopologyCounts shunning) {
             this.terms = pod.terms();
             this.shunning = shunning;
             // a companion is one that all terms select
@@ -189,7 +189,7 @@ public final class InterPodAffinity implements FilterPlugin, ScorePlugin {
 
     @Override
     public boolean mayHelp(ClusterEvent event, PodInfo pod) {
-        if (event instanceof ClusterEvent.OfPod changed) {
+        if (event instanceof ClusterEvent.PodChanged changed) {
             return changed.any(other -> selects(pod.terms().together(), other)
                     || changed.kind() != ClusterEvent.Kind.POD_PLACED
                             && (selects(pod.terms().apart(), other)

@@ -45,7 +45,7 @@ public final class NodeAffinity implements FilterPlugin, ScorePlugin {
         }
         Optional<Set<String>> named = RequiredNodeAffinity.required(spec).flatMap(NodeAffinity::named);
         if (named.filter(Set::isEmpty).isPresent()) {
-            return new Refusal("pod affinity terms conflict");
+            return new PodRejection("pod affinity terms conflict");
         }
         return new NodeFilter() {
             @Override

@@ -47,7 +47,7 @@ public final class NodePorts implements FilterPlugin {
 
     @Override
     public boolean mayHelp(ClusterEvent event, PodInfo pod) {
-        return event instanceof ClusterEvent.OfPod freed
+        return event instanceof ClusterEvent.PodChanged freed
                 ? freed.any(other -> contested(pod, other).isPresent())
                 : event instanceof ClusterEvent.NodeChanged node
                         && node.before().isEmpty();

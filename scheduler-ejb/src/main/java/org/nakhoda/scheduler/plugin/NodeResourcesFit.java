@@ -31,7 +31,7 @@ public final class NodeResourcesFit implements FilterPlugin, ScorePlugin {
 
     @Override
     public NodeFilter preFilter(PodInfo pod, Snapshot snapshot) {
-        return new Wanted(
+        return new ResourceFilter(
                 pod.requests()
                         .amounts()
                         .filter(wanted -> !arguments.ignores(wanted.resource()))
@@ -46,11 +46,11 @@ public final class NodeResourcesFit implements FilterPlugin, ScorePlugin {
                 .toList();
     }
 
-    private static final class Wanted implements NodeFilter {
+    private static final class ResourceFilter implements NodeFilter {
         private final Resources.Amount[] amounts;
         private final List<String> served;
 
-        Wanted(Resources.Amount[] amounts, List<String> served) {
+        ResourceFilter(Resources.Amount[] amounts, List<String> served) {
             this.amounts = amounts;
             this.served = served;
         }

@@ -62,7 +62,7 @@ final class PodDeviceRequirements implements FilterPlugin.NodeFilter {
             Optional<ExtendedResourceClaim> extended) {}
 
     /** What all claims of a pod have or will get. */
-    record Promise(Map<ObjectName, AllocationResult> devices, Optional<ExtendedResourceClaim> extended) {}
+    record DeviceReservation(Map<ObjectName, AllocationResult> devices, Optional<ExtendedResourceClaim> extended) {}
 
     /**
      * @param promised to the claims of other pods, read before the cache, into which these pass
@@ -166,11 +166,11 @@ final class PodDeviceRequirements implements FilterPlugin.NodeFilter {
     }
 
     /** Empty if the node does not fit. */
-    Optional<Promise> promise(NodeInfo node) {
+    Optional<DeviceReservation> promise(NodeInfo node) {
         return allocation(node).filter(found -> hindrance(node).isEmpty()).map(found -> {
             Map<ObjectName, AllocationResult> all = new HashMap<>(on(node).settled());
             all.putAll(found.results());
-            return new Promise(all, on(node).extended());
+            return new DeviceReservation(all, on(node).extended());
         });
     }
 

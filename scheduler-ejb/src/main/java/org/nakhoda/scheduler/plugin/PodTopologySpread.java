@@ -188,7 +188,7 @@ public final class PodTopologySpread implements FilterPlugin, ScorePlugin {
 
     @Override
     public boolean mayHelp(ClusterEvent event, PodInfo pod) {
-        if (event instanceof ClusterEvent.OfPod changed) {
+        if (event instanceof ClusterEvent.PodChanged changed) {
             return changed.any(other -> other.namespace().equals(pod.namespace()) && mayCount(other, pod));
         }
         return !(event instanceof ClusterEvent.NodeChanged node)

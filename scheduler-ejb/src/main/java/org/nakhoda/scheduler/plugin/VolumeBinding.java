@@ -41,9 +41,9 @@ public final class VolumeBinding implements FilterPlugin, BindingPlugin {
     private final Duration timeout;
 
     /** By the uids of pods that are not bound yet. */
-    private final Map<String, Promise> promised = new ConcurrentHashMap<>();
+    private final Map<String, VolumeReservation> promised = new ConcurrentHashMap<>();
 
-    private record Promise(NodeInfo node, List<ClaimBindingChoice> choices) {}
+    private record VolumeReservation(NodeInfo node, List<ClaimBindingChoice> choices) {}
 
     /** @param timeout for claims to be bound */
     public VolumeBinding(StorageLister storage, Binder binder, Duration timeout) {
@@ -60,10 +60,10 @@ public final class VolumeBinding implements FilterPlugin, BindingPlugin {
         Optional<String> fault =
                 pod.claims().stream().flatMap(use -> fault(pod, use).stream()).findFirst();
         if (fault.isPresent()) {
-            return new Refusal(fault.get());
+            return new PodRejection(fault.get());
         }
         Optional<PodVolumeRequirements> needs = needs(pod);
-        return needs.isEmpty() ? new Refusal("pod has unbound immediate PersistentVolumeClaims") : needs.get();
+        return needs.isEmpty() ? new PodRejection("pod has unbound immediate PersistentVolumeClaims") : needs.get();
     }
 
     private Optional<String> fault(PodInfo pod, PodVolumeClaims.Use use) {
@@ -109,13 +109,13 @@ public final class VolumeBinding implements FilterPlugin, BindingPlugin {
                     .filter(now -> now.filter(node).equals(FilterResult.FITS))
                     .orElseThrow(
                             () -> new IllegalStateException("the pod's volumes are no longer available on this node"));
-            promised.put(pod.uid(), new Promise(node, needs.choose(node)));
+            promised.put(pod.uid(), new VolumeReservation(node, needs.choose(node)));
         }
     }
 
     @Override
     public CompletionStage<Void> preBind(PodInfo pod, String node) {
-        Promise promise = promised.get(pod.uid());
+        VolumeReservation promise = promised.get(pod.uid());
         return promise == null || promise.choices().isEmpty()
                 ? CompletableFuture.completedStage(null)
                 : binder.bind(promise.choices(), node, timeout).thenRun(() -> requireReached(pod, promise.node()));
@@ -149,7 +149,7 @@ public final class VolumeBinding implements FilterPlugin, BindingPlugin {
         if (event instanceof ClusterEvent.ClaimChanged changed) {
             return pod.claims().stream().anyMatch(use -> use.claim().equals(changed.claim()));
         }
-        if (event instanceof ClusterEvent.OfPod freed) {
+        if (event instanceof ClusterEvent.PodChanged freed) {
             return freed.any(other -> !other.claims().isEmpty());
         }
         return !(event instanceof ClusterEvent.NodeChanged node) || node.in(NodeAttributes::labels);

@@ -92,7 +92,7 @@ public final class VolumeRestrictions implements FilterPlugin {
 
     @Override
     public boolean mayHelp(ClusterEvent event, PodInfo pod) {
-        if (event instanceof ClusterEvent.OfPod freed) {
+        if (event instanceof ClusterEvent.PodChanged freed) {
             Set<ObjectName> claims =
                     pod.claims().stream().map(PodVolumeClaims.Use::claim).collect(Collectors.toSet());
             return freed.any(other -> uses(other, claims) || sharesDisk(pod, other));

@@ -19,7 +19,7 @@ public final class VolumeZone implements FilterPlugin {
 
     private final StorageLister storage;
 
-    private record Place(String key, List<String> values) {
+    private record ZoneConstraint(String key, List<String> values) {
         boolean has(NodeInfo node) {
             String value = node.labels().getOrDefault(key, node.labels().get(key.replace(OLD, NEW)));
             return value != null && values.contains(value);
@@ -35,12 +35,13 @@ public final class VolumeZone implements FilterPlugin {
         if (pod.claims().isEmpty()) {
             return NodeFilter.SKIP;
         }
-        List<Place> places = storage.claims(pod).stream()
+        List<ZoneConstraint> places = storage.claims(pod).stream()
                 .flatMap(claim -> storage.volumeOf(claim).stream())
                 .flatMap(volume -> volume.getMetadata().getLabels().entrySet().stream())
                 .filter(label ->
                         KEYS.contains(label.getKey()) && !label.getValue().isEmpty())
-                .map(label -> new Place(label.getKey(), List.of(label.getValue().split("__"))))
+                .map(label -> new ZoneConstraint(
+                        label.getKey(), List.of(label.getValue().split("__"))))
                 .toList();
         return places.isEmpty()
                 ? NodeFilter.SKIP

@@ -32,7 +32,7 @@ public record PodInfo(
         String name,
         String uid,
         String nodeName,
-        Life life,
+        LifecycleState life,
         Instant started,
         int priority,
         Map<String, String> labels,
@@ -51,7 +51,7 @@ public record PodInfo(
     private static final ResourceList ASSUMED =
             ResourceList.of(Map.of("cpu", Quantity.ofMilli(100), "memory", Quantity.ofBytes(200L << 20)));
 
-    public enum Life {
+    public enum LifecycleState {
         LIVING,
         TERMINATING,
         /** Terminating, to make room for another. */
@@ -86,16 +86,16 @@ public record PodInfo(
                 node == null ? PendingPodConstraints.of(pod) : null);
     }
 
-    private static Life life(Pod pod, PodStatus status) {
+    private static LifecycleState life(Pod pod, PodStatus status) {
         if ("Succeeded".equals(status.getPhase()) || "Failed".equals(status.getPhase())) {
-            return Life.ENDED;
+            return LifecycleState.ENDED;
         }
         if (!OwnerReferences.isTerminating(pod)) {
-            return Life.LIVING;
+            return LifecycleState.LIVING;
         }
         return status.getConditions().stream().anyMatch(condition -> PREEMPTED.equals(condition.getReason()))
-                ? Life.PREEMPTED
-                : Life.TERMINATING;
+                ? LifecycleState.PREEMPTED
+                : LifecycleState.TERMINATING;
     }
 
     /** A pod that requests something itself leaves nothing to assume of it. */
@@ -105,7 +105,7 @@ public record PodInfo(
         return scored.equals(requests) ? requests : scored;
     }
 
-    PodInfo with(Life other) {
+    PodInfo with(LifecycleState other) {
         return new PodInfo(
                 namespace, name, uid, nodeName, other, started, priority, labels, requests, scored, hostPorts, claims,
                 disks, terms, wishes);

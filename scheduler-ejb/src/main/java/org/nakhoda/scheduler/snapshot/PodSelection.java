@@ -15,7 +15,7 @@ import org.nakhoda.client.meta.Selectors;
  */
 public record PodSelection(Optional<Set<String>> namespaces, LabelSelector labels, boolean terminating) {
     public boolean matches(PodInfo pod) {
-        return (terminating || pod.life() == PodInfo.Life.LIVING)
+        return (terminating || pod.life() == PodInfo.LifecycleState.LIVING)
                 && labels.matches(pod.labels())
                 && (namespaces.isEmpty() || namespaces.get().contains(pod.namespace()));
     }

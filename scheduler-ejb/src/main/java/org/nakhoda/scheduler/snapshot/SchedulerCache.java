@@ -27,7 +27,7 @@ public final class SchedulerCache {
 
     /** Every pod that takes room on a node, by uid. */
     @GuardedBy("lock")
-    private final Map<String, Placed> pods = new HashMap<>();
+    private final Map<String, AssignedPod> pods = new HashMap<>();
 
     /** The same by node, also by one that is not known. */
     @GuardedBy("lock")
@@ -47,13 +47,13 @@ public final class SchedulerCache {
     private int podsWithTerms;
 
     @GuardedBy("lock")
-    private final Built built = new Built();
+    private final SnapshotParts built = new SnapshotParts();
 
     /** @param assumed whether the API has yet to confirm it */
-    public record Placed(PodInfo pod, String node, boolean assumed) {}
+    public record AssignedPod(PodInfo pod, String node, boolean assumed) {}
 
     /** The parts of the last snapshot; null where one is out of date. */
-    private static final class Built {
+    private static final class SnapshotParts {
         private NodeOrder order;
         private NodeInfo[] nodes = new NodeInfo[0];
         private final Set<String> changedNodes = new HashSet<>();
@@ -64,7 +64,7 @@ public final class SchedulerCache {
     /** One that goes its own way from here on. */
     public SchedulerCache copy() {
         List<NodeAttributes> theNodes;
-        List<Placed> thePods;
+        List<AssignedPod> thePods;
         List<Nomination> theNominated;
         Map<String, Map<String, String>> theNamespaces;
         synchronized (lock) {
@@ -116,18 +116,18 @@ public final class SchedulerCache {
      *
      * @return as what it took room before
      */
-    public Optional<Placed> setPod(PodInfo pod) {
+    public Optional<AssignedPod> setPod(PodInfo pod) {
         synchronized (lock) {
-            return placeLocked(new Placed(pod, pod.nodeName(), false));
+            return placeLocked(new AssignedPod(pod, pod.nodeName(), false));
         }
     }
 
     /** Counts a pod on a node before the API has confirmed it, unless that has shown it on one. */
     public void assume(PodInfo pod, String node) {
         synchronized (lock) {
-            Placed known = pods.get(pod.uid());
+            AssignedPod known = pods.get(pod.uid());
             if (known == null || known.assumed()) {
-                placeLocked(new Placed(pod, node, true));
+                placeLocked(new AssignedPod(pod, node, true));
             }
         }
     }
@@ -137,14 +137,14 @@ public final class SchedulerCache {
         synchronized (lock) {
             condemned.remove(uid);
             Optional<PodInfo> promised = withdrawLocked(uid);
-            return takeOutLocked(uid).map(Placed::pod).or(() -> promised);
+            return takeOutLocked(uid).map(AssignedPod::pod).or(() -> promised);
         }
     }
 
     /** Takes an assumption back, unless it has been confirmed meanwhile. */
     public void forget(String uid) {
         synchronized (lock) {
-            Placed known = pods.get(uid);
+            AssignedPod known = pods.get(uid);
             if (known != null && known.assumed()) {
                 takeOutLocked(uid);
             }
@@ -176,7 +176,7 @@ public final class SchedulerCache {
     /** The pod counts as preempted from now on, or no longer. */
     public void condemn(PodInfo victim, boolean still) {
         synchronized (lock) {
-            Placed known = pods.get(victim.uid());
+            AssignedPod known = pods.get(victim.uid());
             if (known == null) {
                 return;
             }
@@ -185,7 +185,7 @@ public final class SchedulerCache {
             } else {
                 condemned.remove(victim.uid());
             }
-            placeLocked(new Placed(known.pod().with(victim.life()), known.node(), known.assumed()));
+            placeLocked(new AssignedPod(known.pod().with(victim.life()), known.node(), known.assumed()));
         }
     }
 
@@ -239,12 +239,12 @@ public final class SchedulerCache {
     }
 
     @GuardedBy("lock")
-    private Optional<Placed> placeLocked(Placed shown) {
+    private Optional<AssignedPod> placeLocked(AssignedPod shown) {
         String uid = shown.pod().uid();
-        PodInfo pod = condemned.contains(uid) ? shown.pod().with(PodInfo.Life.PREEMPTED) : shown.pod();
+        PodInfo pod = condemned.contains(uid) ? shown.pod().with(PodInfo.LifecycleState.PREEMPTED) : shown.pod();
         withdrawLocked(uid);
-        Optional<Placed> before = takeOutLocked(uid);
-        pods.put(uid, new Placed(pod, shown.node(), shown.assumed()));
+        Optional<AssignedPod> before = takeOutLocked(uid);
+        pods.put(uid, new AssignedPod(pod, shown.node(), shown.assumed()));
         podsByNode.computeIfAbsent(shown.node(), node -> new HashMap<>()).put(uid, pod);
         podsWithTerms += pod.terms().isEmpty() ? 0 : 1;
         changedLocked(shown.node());
@@ -252,8 +252,8 @@ public final class SchedulerCache {
     }
 
     @GuardedBy("lock")
-    private Optional<Placed> takeOutLocked(String uid) {
-        Placed placed = pods.remove(uid);
+    private Optional<AssignedPod> takeOutLocked(String uid) {
+        AssignedPod placed = pods.remove(uid);
         if (placed != null) {
             Map<String, PodInfo> there = podsByNode.get(placed.node());
             there.remove(uid);

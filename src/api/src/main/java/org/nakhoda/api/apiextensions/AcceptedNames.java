@@ -18,8 +18,8 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public record AcceptedNames(ObjectNode accepted, String fault, String detail) {
     /** The names of others: resources share one set, plural or singular or short; kinds and lists of kinds another. */
-    public record Taken(Set<String> resources, Set<String> kinds) {
-        public Taken() {
+    public record UsedNames(Set<String> resources, Set<String> kinds) {
+        public UsedNames() {
             this(new HashSet<>(), new HashSet<>());
         }
 
@@ -49,8 +49,8 @@ public record AcceptedNames(ObjectNode accepted, String fault, String detail) {
         return fault.isEmpty() ? "no conflicts found" : detail;
     }
 
-    public static AcceptedNames judge(JsonNode definition, Taken others) {
-        Judge judge = new Judge(
+    public static AcceptedNames judge(JsonNode definition, UsedNames others) {
+        ConflictChecker judge = new ConflictChecker(
                 definition.path("spec").path("names"), definition.path("status").path("acceptedNames"), others);
         judge.one("plural", others.resources(), "PluralConflict");
         judge.one("singular", others.resources(), "SingularConflict");
@@ -64,15 +64,15 @@ public record AcceptedNames(ObjectNode accepted, String fault, String detail) {
     }
 
     /** Of several conflicts the last one is told, as in Kubernetes. */
-    private static final class Judge {
+    private static final class ConflictChecker {
         private final JsonNode wanted;
         private final JsonNode before;
-        private final Taken others;
+        private final UsedNames others;
         private final ObjectNode accepted = Json.object();
         private String fault = "";
         private String detail = "";
 
-        Judge(JsonNode wanted, JsonNode before, Taken others) {
+        ConflictChecker(JsonNode wanted, JsonNode before, UsedNames others) {
             this.wanted = wanted;
             this.before = before;
             this.others = others;

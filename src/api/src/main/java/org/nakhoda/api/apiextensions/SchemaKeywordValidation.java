@@ -26,9 +26,9 @@ final class SchemaKeywordValidation {
      * @param noDefaults why there may be no default here; null if there may be one
      * @param identity whether the schema is about an object's kind, apiVersion or metadata
      */
-    private record Place(FieldPath path, String noDefaults, boolean identity) {
-        Place at(FieldPath other) {
-            return new Place(other, noDefaults, identity);
+    private record SchemaLocation(FieldPath path, String noDefaults, boolean identity) {
+        SchemaLocation at(FieldPath other) {
+            return new SchemaLocation(other, noDefaults, identity);
         }
     }
 
@@ -40,10 +40,10 @@ final class SchemaKeywordValidation {
         if (JsonTree.flag(schema, "nullable")) {
             errors.forbidden(path + ".nullable", "nullable cannot be true at the root");
         }
-        new SchemaKeywordValidation(errors).judge(schema, new Place(path, null, false), true);
+        new SchemaKeywordValidation(errors).judge(schema, new SchemaLocation(path, null, false), true);
     }
 
-    private void judge(JsonNode schema, Place place, boolean root) {
+    private void judge(JsonNode schema, SchemaLocation place, boolean root) {
         FieldPath path = place.path();
         plain(schema, place);
         JsonNode properties = schema.path("properties");
@@ -55,7 +55,7 @@ final class SchemaKeywordValidation {
         if (additional.isObject()) {
             String why =
                     place.identity() ? "inside additionalProperties applying to object metadata" : place.noDefaults();
-            judge(additional, new Place(path.child("additionalProperties"), why, place.identity()), false);
+            judge(additional, new SchemaLocation(path.child("additionalProperties"), why, place.identity()), false);
         }
         boolean resource = root || JsonTree.flag(schema, "x-kubernetes-embedded-resource");
         for (Map.Entry<String, JsonNode> property : properties.properties()) {
@@ -63,7 +63,7 @@ final class SchemaKeywordValidation {
             FieldPath here = path.child("properties").key(name);
             boolean identity = resource && IDENTITY.contains(name);
             String why = identity && root ? "in top-level " + name : place.noDefaults();
-            judge(property.getValue(), new Place(here, why, identity || place.identity()), false);
+            judge(property.getValue(), new SchemaLocation(here, why, identity || place.identity()), false);
         }
         if (schema.path("items").isObject()) {
             judge(schema.path("items"), place.at(path.child("items")), false);
@@ -81,7 +81,7 @@ final class SchemaKeywordValidation {
         listType(schema, path);
     }
 
-    private void plain(JsonNode schema, Place place) {
+    private void plain(JsonNode schema, SchemaLocation place) {
         FieldPath path = place.path();
         String type = JsonTree.text(schema, "type");
         if (type.equals("null")) {

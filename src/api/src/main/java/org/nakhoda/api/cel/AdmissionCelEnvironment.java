@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import org.nakhoda.api.cel.ExpressionCompiler.CompilationFault;
+import org.nakhoda.api.cel.ExpressionCompiler.CompilationException;
 import org.nakhoda.api.cel.ExpressionCompiler.Compiled;
 import org.nakhoda.api.schema.Schema;
 
@@ -109,7 +109,7 @@ public final class AdmissionCelEnvironment {
         try {
             byAuthorizer.computeIfAbsent(true, this::expressions).compile(text, UnaryOperator.identity());
             return Optional.empty();
-        } catch (CompilationFault e) {
+        } catch (CompilationException e) {
             return Optional.of(e.getCause().getMessage());
         }
     }
@@ -138,7 +138,7 @@ public final class AdmissionCelEnvironment {
                 throw new ExpressionException("must evaluate to " + result.shown);
             }
             return new AdmissionExpression(text, Optional.of(compiled), "");
-        } catch (CompilationFault e) {
+        } catch (CompilationException e) {
             throw new ExpressionException(e.getMessage());
         }
     }

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.nakhoda.api.cel.ExpressionCompiler.CompilationFault;
+import org.nakhoda.api.cel.ExpressionCompiler.CompilationException;
 import org.nakhoda.api.quantity.Quantity;
 
 /** Expressions that select devices: over {@code device} with its driver, attributes and capacity. */
@@ -119,12 +119,12 @@ public final class DeviceCelEnvironment {
                 return selected;
             }
             throw new ExpressionException("the result is not a bool");
-        } catch (CompilationFault | EvaluationFailure e) {
+        } catch (CompilationException | EvaluationFailure e) {
             throw new ExpressionException(e.getMessage());
         }
     }
 
-    private static ExpressionCompiler.Compiled program(String expression) throws CompilationFault {
+    private static ExpressionCompiler.Compiled program(String expression) throws CompilationException {
         ExpressionCompiler.Compiled program = PROGRAMS.get(expression);
         if (program == null) {
             program = EXPRESSIONS.compile("expression", expression, SimpleType.BOOL);
@@ -141,7 +141,7 @@ public final class DeviceCelEnvironment {
         try {
             EXPRESSIONS.compile("expression", text, SimpleType.BOOL);
             return Optional.empty();
-        } catch (CompilationFault e) {
+        } catch (CompilationException e) {
             return Optional.of(e.getMessage());
         }
     }

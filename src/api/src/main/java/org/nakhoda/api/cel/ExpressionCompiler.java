@@ -128,12 +128,12 @@ final class ExpressionCompiler {
     }
 
     /** Why a text is no expression of the wanted type. */
-    static final class CompilationFault extends Exception {
+    static final class CompilationException extends Exception {
         private static final long serialVersionUID = 1L;
 
         private final String field;
 
-        CompilationFault(String message, Throwable cause, String field) {
+        CompilationException(String message, Throwable cause, String field) {
             super(message, cause, false, false);
             this.field = field;
         }
@@ -205,22 +205,22 @@ final class ExpressionCompiler {
     /**
      * @param field the field that has the text
      * @param result what the expression must evaluate to, as far as can be told before it runs
-     * @throws CompilationFault saying what is wrong with the text
+     * @throws CompilationException saying what is wrong with the text
      */
-    Compiled compile(String field, String text, CelType result) throws CompilationFault {
+    Compiled compile(String field, String text, CelType result) throws CompilationException {
         try {
             CelAbstractSyntaxTree tree = cel.compile(text).getAst();
             CelType type = tree.getResultType();
             if (!type.equals(result) && !type.equals(SimpleType.DYN)) {
-                throw new CompilationFault("must evaluate to a " + result.name(), null, field);
+                throw new CompilationException("must evaluate to a " + result.name(), null, field);
             }
             CelValidationResult checked = literals.validate(tree);
             if (checked.hasError()) {
-                throw new CompilationFault("compilation failed: " + checked.getErrorString(), null, field);
+                throw new CompilationException("compilation failed: " + checked.getErrorString(), null, field);
             }
             return new Compiled(text, tree, cel.createProgram(tree), CostPlan.of(tree));
         } catch (CelValidationException | CelEvaluationException e) {
-            throw new CompilationFault("compilation failed: " + e.getMessage(), e, field);
+            throw new CompilationException("compilation failed: " + e.getMessage(), e, field);
         }
     }
 
@@ -228,9 +228,9 @@ final class ExpressionCompiler {
      * Compiles an expression of whatever type it has.
      *
      * @param rewriting makes what is run of the parsed tree, before that is checked; the result's type is the parsed tree's
-     * @throws CompilationFault saying what is wrong with the text
+     * @throws CompilationException saying what is wrong with the text
      */
-    Compiled compile(String text, UnaryOperator<CelAbstractSyntaxTree> rewriting) throws CompilationFault {
+    Compiled compile(String text, UnaryOperator<CelAbstractSyntaxTree> rewriting) throws CompilationException {
         try {
             CelAbstractSyntaxTree parsed = cel.parse(text).getAst();
             CelAbstractSyntaxTree rewritten = rewriting.apply(parsed);
@@ -239,7 +239,7 @@ final class ExpressionCompiler {
                     rewritten == parsed ? checked : cel.check(rewritten).getAst();
             return new Compiled(text, checked, cel.createProgram(run), CostPlan.of(run));
         } catch (CelValidationException | CelEvaluationException e) {
-            throw new CompilationFault("compilation failed: " + e.getMessage(), e, "");
+            throw new CompilationException("compilation failed: " + e.getMessage(), e, "");
         }
     }
 }

@@ -25,14 +25,15 @@ final class RuleCompiler {
      * @param uncorrelatable the outermost list around it whose elements have no counterpart before; null if there is none
      * @param times how often such a value can stand in an object, {@link #UNBOUNDED} if its schema does not say
      */
-    private record Place(FieldPath path, boolean resource, FieldPath uncorrelatable, long times) {
-        Place below(FieldPath other, long factor) {
+    private record SchemaLocation(FieldPath path, boolean resource, FieldPath uncorrelatable, long times) {
+        SchemaLocation below(FieldPath other, long factor) {
             boolean unbounded = times == UNBOUNDED || factor == UNBOUNDED;
-            return new Place(other, false, uncorrelatable, unbounded ? UNBOUNDED : CostRange.product(times, factor));
+            return new SchemaLocation(
+                    other, false, uncorrelatable, unbounded ? UNBOUNDED : CostRange.product(times, factor));
         }
 
-        Place uncorrelated() {
-            return uncorrelatable != null ? this : new Place(path, resource, path, times);
+        SchemaLocation uncorrelated() {
+            return uncorrelatable != null ? this : new SchemaLocation(path, resource, path, times);
         }
     }
 
@@ -43,19 +44,20 @@ final class RuleCompiler {
 
     /** The rules of a whole object. */
     static RuleTree compile(JsonNode schema, FieldErrors errors) {
-        return new RuleCompiler(errors, null).whole(schema, new Place(FieldPath.ROOT, true, null, 1));
+        return new RuleCompiler(errors, null).whole(schema, new SchemaLocation(FieldPath.ROOT, true, null, 1));
     }
 
     /** The rules of a part of an object; those at fault are left out. */
     static RuleTree ofPart(JsonNode schema) {
-        return new RuleCompiler(new FieldErrors(), null).whole(schema, new Place(FieldPath.ROOT, false, null, 1));
+        return new RuleCompiler(new FieldErrors(), null)
+                .whole(schema, new SchemaLocation(FieldPath.ROOT, false, null, 1));
     }
 
     /** As {@link #compile}, and names what can cost too much as well, and defaults that break a rule. */
     static void check(JsonNode schema, FieldPath path, FieldErrors errors) {
         RuleCosts costs = new RuleCosts();
         FieldErrors found = new FieldErrors();
-        new RuleCompiler(found, costs).whole(schema, new Place(path, true, null, 1));
+        new RuleCompiler(found, costs).whole(schema, new SchemaLocation(path, true, null, 1));
         costs.judge(path, found);
         if (found.isEmpty()) {
             validateDefaults(schema, path, found);
@@ -63,12 +65,12 @@ final class RuleCompiler {
         errors.addAll(found);
     }
 
-    private RuleTree whole(JsonNode schema, Place place) {
+    private RuleTree whole(JsonNode schema, SchemaLocation place) {
         RuleTree tree = compile(schema, place);
         return tree == null ? new RuleTree(schema, place.resource(), List.of()) : tree;
     }
 
-    private RuleTree compile(JsonNode schema, Place place) {
+    private RuleTree compile(JsonNode schema, SchemaLocation place) {
         FieldPath path = place.path();
         List<SchemaRule> rules = schema.path(RULES).isEmpty() ? List.of() : rules(schema, place);
         RuleTree tree = new RuleTree(schema, place.resource(), rules);
@@ -83,7 +85,7 @@ final class RuleCompiler {
         }
         if (schema.path("items").isObject()) {
             boolean keyed = JsonTree.text(schema, "x-kubernetes-list-type").equals("map");
-            Place list = keyed ? place : place.uncorrelated();
+            SchemaLocation list = keyed ? place : place.uncorrelated();
             tree.items(compile(schema.path("items"), list.below(path.child("items"), stated(schema, "maxItems"))));
         }
         return tree.isEmpty() ? null : tree;
@@ -94,7 +96,7 @@ final class RuleCompiler {
         return limit.isNumber() ? Math.max(0, limit.asLong()) : UNBOUNDED;
     }
 
-    private List<SchemaRule> rules(JsonNode schema, Place place) {
+    private List<SchemaRule> rules(JsonNode schema, SchemaLocation place) {
         FieldPath path = place.path().child(RULES);
         DeclaredTypes types = new DeclaredTypes(schema, place.resource());
         CelType self = types.root();
@@ -125,7 +127,7 @@ final class RuleCompiler {
                     estimate(rule, sizes, place.times(), here);
                 }
                 transition(rule, place, here);
-            } catch (ExpressionCompiler.CompilationFault e) {
+            } catch (ExpressionCompiler.CompilationException e) {
                 errors.invalid(here.child(e.field()), stated, e.getMessage());
             }
         }
@@ -149,7 +151,7 @@ final class RuleCompiler {
         }
     }
 
-    private void transition(SchemaRule rule, Place place, FieldPath path) {
+    private void transition(SchemaRule rule, SchemaLocation place, FieldPath path) {
         if (rule.transition() && place.uncorrelatable() != null) {
             errors.invalid(
                     path.child("rule"),

@@ -36,10 +36,10 @@ record SchemaRule(
      * @param expressions over {@code self} and {@code oldSelf}
      */
     static SchemaRule compile(JsonNode stated, JsonNode schema, ExpressionCompiler expressions)
-            throws ExpressionCompiler.CompilationFault {
+            throws ExpressionCompiler.CompilationException {
         ExpressionCompiler.Compiled rule = expressions.compile("rule", JsonTree.text(stated, "rule"), SimpleType.BOOL);
         if (!rule.result().equals(SimpleType.BOOL)) {
-            throw new ExpressionCompiler.CompilationFault("cel expression must evaluate to a bool", null, "rule");
+            throw new ExpressionCompiler.CompilationException("cel expression must evaluate to a bool", null, "rule");
         }
         String message = JsonTree.text(stated, "messageExpression");
         String below = SchemaPath.parse(JsonTree.text(stated, "fieldPath"), schema)

@@ -24,18 +24,18 @@ final class MountValidation {
 
     void validate(JsonNode container, FieldPath path) {
         Set<String> devices = values(container.path("volumeDevices"), "devicePath");
-        Set<String> folders = new HashSet<>();
+        Set<String> directories = new HashSet<>();
         boolean privileged = JsonTree.flag(container.path("securityContext"), "privileged");
         int index = 0;
         for (JsonNode mount : container.path("volumeMounts")) {
             FieldPath at = path.child("volumeMounts").index(index++);
             volume(mount, at);
             if (ValueValidation.required(mount, "mountPath", at, errors)) {
-                String folder = JsonTree.text(mount, "mountPath");
-                if (!folders.add(folder)) {
+                String directory = JsonTree.text(mount, "mountPath");
+                if (!directories.add(directory)) {
                     errors.invalid(at.child("mountPath"), mount.path("mountPath"), "must be unique");
                 }
-                if (devices.contains(folder)) {
+                if (devices.contains(directory)) {
                     errors.invalid(
                             at.child("mountPath"),
                             mount.path("mountPath"),
@@ -45,7 +45,7 @@ final class MountValidation {
             subPaths(mount, at);
             propagation(mount, privileged, at);
         }
-        devices(container.path("volumeDevices"), folders, path.child("volumeDevices"));
+        devices(container.path("volumeDevices"), directories, path.child("volumeDevices"));
     }
 
     private static Set<String> values(JsonNode list, String field) {
@@ -100,7 +100,7 @@ final class MountValidation {
         }
     }
 
-    private void devices(JsonNode devices, Set<String> folders, FieldPath path) {
+    private void devices(JsonNode devices, Set<String> directories, FieldPath path) {
         Set<String> paths = new HashSet<>();
         Set<String> names = new HashSet<>();
         int index = 0;
@@ -124,7 +124,7 @@ final class MountValidation {
             if (!paths.add(devicePath)) {
                 errors.invalid(at.child("devicePath"), device.path("devicePath"), "must be unique");
             }
-            if (folders.contains(devicePath)) {
+            if (directories.contains(devicePath)) {
                 errors.invalid(
                         at.child("devicePath"),
                         device.path("devicePath"),

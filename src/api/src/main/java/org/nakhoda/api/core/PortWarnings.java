@@ -12,9 +12,9 @@ import tools.jackson.databind.node.ObjectNode;
 /** Ports of a pod's containers that are stated twice, or so that it is not clear which container gets the traffic. */
 final class PortWarnings {
     private final List<String> warnings = new ArrayList<>(0);
-    private final Map<String, List<Stated>> ports = new HashMap<>();
+    private final Map<String, List<DeclaredPort>> ports = new HashMap<>();
 
-    private record Stated(FieldPath path, String hostIp, long hostPort) {}
+    private record DeclaredPort(FieldPath path, String hostIp, long hostPort) {}
 
     private PortWarnings() {}
 
@@ -34,15 +34,16 @@ final class PortWarnings {
     }
 
     private void port(ObjectNode port, FieldPath path) {
-        Stated stated = new Stated(path, JsonTree.text(port, "hostIP"), JsonTree.number(port, "hostPort", 0));
+        DeclaredPort stated =
+                new DeclaredPort(path, JsonTree.text(port, "hostIP"), JsonTree.number(port, "hostPort", 0));
         long number = JsonTree.number(port, "containerPort", 0);
         String protocol = JsonTree.text(port, "protocol");
         if (!stated.hostIp().isEmpty() && stated.hostPort() == 0) {
             warnings.add(path + ": hostIP set without hostPort: {Name:" + JsonTree.text(port, "name") + " HostPort:0"
                     + " ContainerPort:" + number + " Protocol:" + protocol + " HostIP:" + stated.hostIp() + "}");
         }
-        List<Stated> others = ports.computeIfAbsent(number + "/" + protocol, key -> new ArrayList<>(1));
-        for (Stated other : others) {
+        List<DeclaredPort> others = ports.computeIfAbsent(number + "/" + protocol, key -> new ArrayList<>(1));
+        for (DeclaredPort other : others) {
             String conflict = conflict(stated, other);
             if (conflict != null) {
                 warnings.add(path + ": " + conflict + " port definition with " + other.path());
@@ -52,7 +53,7 @@ final class PortWarnings {
     }
 
     /** Null if the two can be told apart. */
-    private static String conflict(Stated one, Stated other) {
+    private static String conflict(DeclaredPort one, DeclaredPort other) {
         if (one.hostIp().equals(other.hostIp()) && one.hostPort() == other.hostPort()) {
             return "duplicate";
         }

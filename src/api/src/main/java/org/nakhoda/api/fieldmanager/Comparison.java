@@ -35,7 +35,7 @@ public record Comparison(FieldSet added, FieldSet modified, FieldSet removed) {
 
     /** @param schema null if nothing is known */
     public static Comparison between(Schema schema, ObjectNode before, ObjectNode after) {
-        Place root = new Place(null, "");
+        Cursor root = new Cursor(null, "");
         fields(schema, before, after, root, UNMANAGED);
         return new Comparison(root.set(Change.ADDED), root.set(Change.MODIFIED), root.set(Change.REMOVED));
     }
@@ -56,12 +56,12 @@ public record Comparison(FieldSet added, FieldSet modified, FieldSet removed) {
     }
 
     /** Where the walk is. Its nodes in the three sets are made when there is something to say. */
-    private static final class Place {
-        private final Place parent;
+    private static final class Cursor {
+        private final Cursor parent;
         private final String element;
         private final ObjectNode[] nodes = new ObjectNode[Change.values().length];
 
-        Place(Place parent, String element) {
+        Cursor(Cursor parent, String element) {
             this.parent = parent;
             this.element = element;
         }
@@ -83,7 +83,8 @@ public record Comparison(FieldSet added, FieldSet modified, FieldSet removed) {
         }
     }
 
-    private static void fields(Schema schema, ObjectNode before, ObjectNode after, Place place, Set<String> unmanaged) {
+    private static void fields(
+            Schema schema, ObjectNode before, ObjectNode after, Cursor place, Set<String> unmanaged) {
         int common = 0;
         for (Map.Entry<String, JsonNode> field : before.properties()) {
             String name = field.getKey();
@@ -105,7 +106,7 @@ public record Comparison(FieldSet added, FieldSet modified, FieldSet removed) {
     }
 
     /** At most one of the values is null. */
-    private static void values(Schema schema, JsonNode before, JsonNode after, Place parent, String element) {
+    private static void values(Schema schema, JsonNode before, JsonNode after, Cursor parent, String element) {
         if (before == null || after == null) {
             JsonNode value = before == null ? after : before;
             if (isUnsaid(element, value)) {
@@ -131,17 +132,17 @@ public record Comparison(FieldSet added, FieldSet modified, FieldSet removed) {
                     schema,
                     (ObjectNode) before,
                     (ObjectNode) after,
-                    new Place(parent, element),
+                    new Cursor(parent, element),
                     metadata(parent, element));
         } else if (sameElements(structure, schema, before, after)) {
-            Place place = new Place(parent, element);
+            Cursor place = new Cursor(parent, element);
             for (int i = 0; i < before.size(); i++) {
                 if (before.get(i).isContainer()) {
                     items(structure, schema, before.get(i), after.get(i), place);
                 }
             }
         } else {
-            elements(structure, schema, before, after, new Place(parent, element));
+            elements(structure, schema, before, after, new Cursor(parent, element));
         }
     }
 
@@ -151,7 +152,7 @@ public record Comparison(FieldSet added, FieldSet modified, FieldSet removed) {
     }
 
     /** What is unmanaged in a field: only in the object's own metadata there is anything. */
-    private static Set<String> metadata(Place parent, String element) {
+    private static Set<String> metadata(Cursor parent, String element) {
         return parent.parent == null && element.equals("f:metadata") ? UNMANAGED_METADATA : Set.of();
     }
 
@@ -181,13 +182,14 @@ public record Comparison(FieldSet added, FieldSet modified, FieldSet removed) {
     }
 
     /** Two states of one element; its path is only written when they differ. */
-    private static void items(MergeStructure structure, Schema schema, JsonNode before, JsonNode after, Place list) {
+    private static void items(MergeStructure structure, Schema schema, JsonNode before, JsonNode after, Cursor list) {
         if (before != after && !before.equals(after)) {
             values(MergeStructure.items(schema), before, after, list, structure.element(schema, before));
         }
     }
 
-    private static void elements(MergeStructure structure, Schema schema, JsonNode before, JsonNode after, Place list) {
+    private static void elements(
+            MergeStructure structure, Schema schema, JsonNode before, JsonNode after, Cursor list) {
         Map<String, List<JsonNode>> old = byElement(structure, schema, before);
         Map<String, List<JsonNode>> now = byElement(structure, schema, after);
         old.forEach((element, items) -> {
@@ -207,7 +209,7 @@ public record Comparison(FieldSet added, FieldSet modified, FieldSet removed) {
         });
     }
 
-    private static void element(Schema list, JsonNode before, JsonNode after, Place place, String element) {
+    private static void element(Schema list, JsonNode before, JsonNode after, Cursor place, String element) {
         Schema items = MergeStructure.items(list);
         if (before != null && after != null) {
             values(items, before, after, place, element);

@@ -17,14 +17,14 @@ final class DuplicateFields {
     private DuplicateFields() {}
 
     /** An object or a list that is being read: where it is, and what was seen in it. */
-    private static final class Open {
+    private static final class OpenContainer {
         private final String path;
         private final boolean list;
         private final Set<String> seen = new HashSet<>();
         private String field = "";
         private int index;
 
-        Open(String path, boolean list) {
+        OpenContainer(String path, boolean list) {
             this.path = path;
             this.list = list;
         }
@@ -37,9 +37,9 @@ final class DuplicateFields {
 
     static List<String> of(JsonParser parser) {
         Set<String> found = new LinkedHashSet<>();
-        Deque<Open> open = new ArrayDeque<>();
+        Deque<OpenContainer> open = new ArrayDeque<>();
         for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
-            Open around = open.peek();
+            OpenContainer around = open.peek();
             switch (token) {
                 case PROPERTY_NAME -> {
                     around.field = parser.currentName();
@@ -48,7 +48,7 @@ final class DuplicateFields {
                     }
                 }
                 case START_OBJECT, START_ARRAY ->
-                    open.push(new Open(around == null ? "" : around.next(), token == JsonToken.START_ARRAY));
+                    open.push(new OpenContainer(around == null ? "" : around.next(), token == JsonToken.START_ARRAY));
                 case END_OBJECT, END_ARRAY -> open.pop();
                 default -> {
                     if (around != null && around.list) {

@@ -59,7 +59,7 @@ public final class MetricsKinds {
                 .build();
     }
 
-    private static Schema schema(String kind, String description, String field, Schema figures) {
+    private static Schema schema(String kind, String description, String field, Schema stats) {
         return HandWrittenSchema.kind(
                 SCHEMAS + kind,
                 description,
@@ -69,7 +69,7 @@ public final class MetricsKinds {
                         "window",
                         HandWrittenSchema.text("The length of the measurement window, such as 10.5s."),
                         field,
-                        figures));
+                        stats));
     }
 
     private static Schema usage() {

@@ -17,7 +17,7 @@ final class FieldSchema implements Schema {
     private final String reference;
     private final Schema items;
     private final Schema values;
-    private final ListMergeStrategies.Fact merge;
+    private final ListMergeStrategies.ListStrategy merge;
     private final String mapType;
     private final JsonNode defaultValue;
     private final boolean omitsZero;

@@ -11,9 +11,9 @@ import java.util.Map;
  */
 final class ListMergeStrategies {
     /** What is known of one list. */
-    record Fact(String listType, List<String> listMapKeys, String patchStrategy, String patchMergeKey) {}
+    record ListStrategy(String listType, List<String> listMapKeys, String patchStrategy, String patchMergeKey) {}
 
-    static final Fact NONE = new Fact(null, List.of(), null, null);
+    static final ListStrategy NONE = new ListStrategy(null, List.of(), null, null);
 
     private static final String META = """
             meta.ObjectMeta ownerReferences map:uid merge:uid
@@ -343,21 +343,21 @@ final class ListMergeStrategies {
             resource.CapacityRequestPolicy validValues atomic
             """;
 
-    private static final Map<String, Fact> FACTS = parse();
+    private static final Map<String, ListStrategy> FACTS = parse();
 
     private ListMergeStrategies() {}
 
-    static Fact of(String definition, String field) {
+    static ListStrategy of(String definition, String field) {
         return FACTS.getOrDefault(definition + " " + field, NONE);
     }
 
     /** Every stated fact, by definition and field with a space between. */
-    static Map<String, Fact> all() {
+    static Map<String, ListStrategy> all() {
         return FACTS;
     }
 
-    private static Map<String, Fact> parse() {
-        Map<String, Fact> facts = new HashMap<>();
+    private static Map<String, ListStrategy> parse() {
+        Map<String, ListStrategy> facts = new HashMap<>();
         for (String table : List.of(META, PODS, VOLUMES, CLUSTER, WORKLOADS, SECURITY, EXTENSION, DEVICES)) {
             table.lines().map(line -> line.split(" ")).forEach(words -> {
                 String key = definition(words[0]) + " " + words[1];
@@ -382,16 +382,16 @@ final class ListMergeStrategies {
         };
     }
 
-    private static Fact fact(String list, String patch) {
+    private static ListStrategy fact(String list, String patch) {
         int keysAt = list.indexOf(':');
         String listType = list.equals("-") ? null : keysAt < 0 ? list : list.substring(0, keysAt);
         List<String> keys =
                 keysAt < 0 ? List.of() : List.of(list.substring(keysAt + 1).split(","));
         if (patch == null) {
-            return new Fact(listType, keys, null, null);
+            return new ListStrategy(listType, keys, null, null);
         }
         int mergeAt = patch.indexOf(':');
-        return new Fact(
+        return new ListStrategy(
                 listType,
                 keys,
                 mergeAt < 0 ? patch : patch.substring(0, mergeAt),

@@ -58,7 +58,7 @@ public final class TableWriter {
 
     /** @param rows results of {@link #row(ObjectNode)}; read once, so they may be produced while they are written */
     public void writeRows(OutputStream out, Iterable<String> rows, ListPosition position) {
-        try (JsonGenerator json = Json.mapper().createGenerator(new KeptOpen(out))) {
+        try (JsonGenerator json = Json.mapper().createGenerator(new NonClosingOutputStream(out))) {
             json.writeStartObject();
             json.writeStringProperty("kind", "Table");
             json.writeStringProperty("apiVersion", apiVersion);
@@ -128,8 +128,8 @@ public final class TableWriter {
     }
 
     /** A generator closes what it writes to; the response's stream is not ours to close. */
-    private static final class KeptOpen extends FilterOutputStream {
-        KeptOpen(OutputStream out) {
+    private static final class NonClosingOutputStream extends FilterOutputStream {
+        NonClosingOutputStream(OutputStream out) {
             super(out);
         }
 

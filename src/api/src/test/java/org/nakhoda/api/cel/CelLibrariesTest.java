@@ -15,7 +15,7 @@ class CelLibrariesTest {
     private static final ExpressionCompiler LANGUAGE = ExpressionCompiler.over(
             new DeclaredTypes(Yaml.parse("{type: object}"), false), Map.of("object", SimpleType.DYN));
 
-    private static Object value(String text) throws ExpressionCompiler.CompilationFault {
+    private static Object value(String text) throws ExpressionCompiler.CompilationException {
         Object object = DeclaredValues.of(Yaml.parse("{num: 3, s: text, l: [3, 1, 2], m: {a: 1, b: 2}}"));
         return LANGUAGE.compile("expression", text, SimpleType.BOOL).value(Map.of("object", object), new CostBudget());
     }
@@ -70,7 +70,7 @@ class CelLibrariesTest {
             })
     void literals_that_mean_nothing_are_faults_before_anything_runs(String expression) {
         assertThatThrownBy(() -> value(expression))
-                .isInstanceOf(ExpressionCompiler.CompilationFault.class)
+                .isInstanceOf(ExpressionCompiler.CompilationException.class)
                 .hasMessageStartingWith("compilation failed: ");
     }
 

@@ -17,7 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** The figures are those that Kubernetes has for the same expressions and schemas. */
 class CostEstimateTest {
     private static ExpressionCompiler.Compiled compiled(JsonNode schema, String rule)
-            throws ExpressionCompiler.CompilationFault {
+            throws ExpressionCompiler.CompilationException {
         DeclaredTypes types = new DeclaredTypes(schema, false);
         return ExpressionCompiler.over(types, Map.of("self", types.root(), "oldSelf", types.root()))
                 .compile("rule", rule, SimpleType.BOOL);

@@ -35,10 +35,10 @@ final class CompactStore<T> {
     private static final class Recent<T> {
         private final T object;
         private final Supplier<Packed<T>> packed;
-        private final Turn turn;
+        private final QueueEntry turn;
         private volatile boolean touched;
 
-        Recent(Turn turn, T object, Supplier<Packed<T>> packed) {
+        Recent(QueueEntry turn, T object, Supplier<Packed<T>> packed) {
             this.turn = turn;
             this.object = object;
             this.packed = packed;
@@ -66,11 +66,11 @@ final class CompactStore<T> {
     }
 
     /** A place in the queue. It does not hold its object, which may be replaced or removed long before the turn comes. */
-    private static final class Turn {
+    private static final class QueueEntry {
         private final ObjectName name;
         private final int bytes;
 
-        Turn(ObjectName name, int bytes) {
+        QueueEntry(ObjectName name, int bytes) {
             this.name = name;
             this.bytes = bytes;
         }
@@ -84,7 +84,7 @@ final class CompactStore<T> {
     private final ReentrantLock turnsLock = new ReentrantLock();
 
     @GuardedBy("turnsLock")
-    private final Queue<Turn> turns = new ArrayDeque<>();
+    private final Queue<QueueEntry> turns = new ArrayDeque<>();
 
     @GuardedBy("turnsLock")
     private long turnBytes;
@@ -96,7 +96,8 @@ final class CompactStore<T> {
 
     /** @return the former state; null if there was none */
     T put(ObjectName name, T object, byte[] json) {
-        Recent<T> item = new Recent<>(new Turn(name, json.length), object, () -> new Packed<>(packing.pack(json)));
+        Recent<T> item =
+                new Recent<>(new QueueEntry(name, json.length), object, () -> new Packed<>(packing.pack(json)));
         T former = object(items.put(name, item));
         queue(item.turn);
         return former;
@@ -112,7 +113,7 @@ final class CompactStore<T> {
         Object item = items.get(name);
         if (item instanceof Packed<?>) {
             Packed<T> packed = packed(item);
-            Turn turn = new Turn(name, JsonCompressor.unpackedLength(packed.bytes));
+            QueueEntry turn = new QueueEntry(name, JsonCompressor.unpackedLength(packed.bytes));
             Recent<T> recent = new Recent<>(turn, packed.decode(this), () -> packed);
             if (items.replace(name, packed, recent)) {
                 queue(turn);
@@ -155,13 +156,13 @@ final class CompactStore<T> {
         return item instanceof Packed<?> ? packed(item).decode(this) : recent(item).object;
     }
 
-    private void queue(Turn turn) {
+    private void queue(QueueEntry turn) {
         turnsLock.lock();
         try {
             turns.add(turn);
             turnBytes += turn.bytes;
             while (turns.size() > RECENT || turnBytes > RECENT_BYTES) {
-                Turn first = turns.remove();
+                QueueEntry first = turns.remove();
                 turnBytes -= first.bytes;
                 if (!(items.get(first.name) instanceof Recent<?> item) || item.turn != first) {
                     continue; // replaced or removed meanwhile

@@ -33,7 +33,7 @@ public final class MetadataInformer {
             KubernetesClient client, String path, Executor executor, Consumer<InformerEvent<ObjectMetadata>> changes) {
         this.path = path;
         this.changes = changes;
-        this.reflector = new Reflector(client, Reflector.Collection.metadata(path), executor, new Known());
+        this.reflector = new Reflector(client, Reflector.Collection.metadata(path), executor, new KnownObjects());
     }
 
     public void start() {
@@ -54,7 +54,7 @@ public final class MetadataInformer {
     }
 
     /** What was there last. */
-    private final class Known implements Reflector.Sink {
+    private final class KnownObjects implements Reflector.Sink {
         private final Map<ObjectName, ObjectMetadata> known = new HashMap<>();
         private Set<ObjectName> unseen = new HashSet<>();
 

@@ -23,7 +23,7 @@ public final class DirectoryVolume {
     public static final String USED = "nakhoda.org/directory-used";
 
     private static final String VOLUME = "pvc-";
-    private static final String FOLDER = "volumes/";
+    private static final String DIRECTORY = "volumes/";
     private static final String ANNOTATIONS = "volumes.nakhoda.org/";
     private static final Pattern UID = Pattern.compile("[0-9A-Za-z][0-9A-Za-z-]{0,62}");
 
@@ -31,12 +31,14 @@ public final class DirectoryVolume {
 
     /** The path of the volume of the claim with this uid. */
     public static String path(String claimUid) {
-        return FOLDER + claimUid;
+        return DIRECTORY + claimUid;
     }
 
     /** The claim's uid in a path; empty if the path is none of a node's directories. */
     public static Optional<String> uid(String path) {
-        return path != null && path.startsWith(FOLDER) ? valid(path.substring(FOLDER.length())) : Optional.empty();
+        return path != null && path.startsWith(DIRECTORY)
+                ? valid(path.substring(DIRECTORY.length()))
+                : Optional.empty();
     }
 
     public static String volumeName(String claimUid) {

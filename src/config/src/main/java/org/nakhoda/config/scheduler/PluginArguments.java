@@ -67,7 +67,7 @@ public record PluginArguments(
     public record Preemption(int candidatesPercentage, int candidates) {}
 
     /** The arguments that nobody has taken yet. */
-    private record Stated(Map<DefaultPlugin, ConfigField> left, ConfigField none) {
+    private record UnusedArguments(Map<DefaultPlugin, ConfigField> left, ConfigField none) {
         ConfigField take(DefaultPlugin plugin, String fields) {
             return Objects.requireNonNullElse(left.remove(plugin), none).only((fields + " apiVersion kind").split(" "));
         }
@@ -82,7 +82,7 @@ public record PluginArguments(
                 }
             });
         }
-        Stated of = new Stated(stated, list.at("args"));
+        UnusedArguments of = new UnusedArguments(stated, list.at("args"));
         ConfigField affinity =
                 of.take(DefaultPlugin.INTER_POD_AFFINITY, "hardPodAffinityWeight ignorePreferredTermsOfExistingPods");
         ConfigField preemption =

@@ -87,8 +87,8 @@ public final class LauncherApiClient {
      * @param code 0 if none answers
      * @param body JSON, or a text that is not; empty if none answers
      */
-    public record Answer(int code, String body) {
-        private static final String LASTING = "NeedsRepair";
+    public record Response(int code, String body) {
+        private static final String NEEDS_REPAIR = "NeedsRepair";
 
         public boolean ok() {
             return code == 200;
@@ -101,7 +101,7 @@ public final class LauncherApiClient {
 
         /** Whether it says that time alone will not mend it. */
         public boolean lasting() {
-            return LASTING.equals(status().at("/details/causes/0/reason").asString(""));
+            return NEEDS_REPAIR.equals(status().at("/details/causes/0/reason").asString(""));
         }
 
         private JsonNode status() {
@@ -113,10 +113,10 @@ public final class LauncherApiClient {
         }
     }
 
-    public Answer answer(String path) throws InterruptedException {
+    public Response answer(String path) throws InterruptedException {
         return ask(path)
-                .map(response -> new Answer(response.statusCode(), response.body()))
-                .orElse(new Answer(0, ""));
+                .map(response -> new Response(response.statusCode(), response.body()))
+                .orElse(new Response(0, ""));
     }
 
     /** Why the last server that was asked is none of this cluster's, if it has shown that. */
@@ -167,7 +167,7 @@ public final class LauncherApiClient {
     }
 
     /** Sends a JSON merge patch to the first server. */
-    public Answer patch(String path, JsonNode patch) throws IOException, InterruptedException {
+    public Response patch(String path, JsonNode patch) throws IOException, InterruptedException {
         HttpResponse<String> response = client.send(
                 HttpRequest.newBuilder(servers.get(0).resolve(path))
                         .timeout(TIMEOUT)
@@ -175,7 +175,7 @@ public final class LauncherApiClient {
                         .method("PATCH", HttpRequest.BodyPublishers.ofString(patch.toString()))
                         .build(),
                 HttpResponse.BodyHandlers.ofString());
-        return new Answer(response.statusCode(), response.body());
+        return new Response(response.statusCode(), response.body());
     }
 
     public boolean ready() throws InterruptedException {

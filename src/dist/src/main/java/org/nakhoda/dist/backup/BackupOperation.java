@@ -29,7 +29,7 @@ import tools.jackson.core.JacksonException;
 /** Takes a backup of this machine's running cluster, as its administrator. */
 public final class BackupOperation {
     private static final String PATH = "/nakhoda/backup";
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final DataDirectoryLayout layout;
     private final ProgressReporter progress;
@@ -48,16 +48,16 @@ public final class BackupOperation {
             throw new UserErrorException(
                     "there is no cluster in " + layout.data() + "; specify its directory with --data-dir");
         }
-        Path folder = file.toAbsolutePath().getParent();
-        if (Files.isDirectory(file) || !Files.isDirectory(folder)) {
+        Path directory = file.toAbsolutePath().getParent();
+        if (Files.isDirectory(file) || !Files.isDirectory(directory)) {
             throw new UserErrorException("cannot write " + file + ": specify a file in an existing directory");
         }
         List<KeyFile> keys = withKeys ? PkiBackupFiles.read(layout.pki()) : List.of();
         progress.begin("backup");
-        HttpResponse<InputStream> answer = ask(LocalMaster.settings(layout));
-        try (InputStream lines = answer.body()) {
-            if (answer.statusCode() != 200) {
-                throw new UserErrorException("the backup request failed: " + message(answer.statusCode(), lines));
+        HttpResponse<InputStream> response = ask(LocalMaster.settings(layout));
+        try (InputStream lines = response.body()) {
+            if (response.statusCode() != 200) {
+                throw new UserErrorException("the backup request failed: " + message(response.statusCode(), lines));
             }
             BackupFile.Written written = BackupFile.write(
                     lines,
@@ -85,12 +85,12 @@ public final class BackupOperation {
         HttpClient client = HttpClient.newBuilder()
                 .sslContext(ClientTls.ofAdministrator(layout.pki()))
                 .version(HttpClient.Version.HTTP_1_1)
-                .connectTimeout(PATIENCE)
+                .connectTimeout(TIMEOUT)
                 .build();
         try {
             return client.send(
                     HttpRequest.newBuilder(server.resolve(PATH))
-                            .timeout(PATIENCE)
+                            .timeout(TIMEOUT)
                             .build(),
                     BodyHandlers.ofInputStream());
         } catch (IOException e) {

@@ -38,19 +38,20 @@ public final class RevocationApi {
     }
 
     private Stream<JsonNode> items(String path) throws UserErrorException, InterruptedException {
-        JoinApiClient.Answer answer = send("GET", path, Optional.empty());
-        if (answer.code() == NOT_FOUND) {
+        JoinApiClient.Response response = send("GET", path, Optional.empty());
+        if (response.code() == NOT_FOUND) {
             throw unsupported();
         }
-        return require(answer).path("items").valueStream();
+        return require(response).path("items").valueStream();
     }
 
     /** Empty also while the API server does not accept the caller's new certificate yet. */
     Optional<IssuedCertificate> issued(String serialNumber) throws UserErrorException, InterruptedException {
-        JoinApiClient.Answer answer = send("GET", IssuedCertificateKind.PATH + "/" + serialNumber, Optional.empty());
-        return answer.code() == NOT_FOUND || answer.code() == UNAUTHORIZED
+        JoinApiClient.Response response =
+                send("GET", IssuedCertificateKind.PATH + "/" + serialNumber, Optional.empty());
+        return response.code() == NOT_FOUND || response.code() == UNAUTHORIZED
                 ? Optional.empty()
-                : Optional.of(IssuedCertificate.read(require(answer)));
+                : Optional.of(IssuedCertificate.read(require(response)));
     }
 
     /**
@@ -59,12 +60,12 @@ public final class RevocationApi {
      * @return false if the leading master is of a release that cannot revoke
      */
     public boolean revoke(ObjectNode revocation) throws UserErrorException, InterruptedException {
-        JoinApiClient.Answer answer = send("POST", RevocationKind.PATH, Optional.of(revocation));
-        if (answer.code() == NOT_FOUND) {
+        JoinApiClient.Response response = send("POST", RevocationKind.PATH, Optional.of(revocation));
+        if (response.code() == NOT_FOUND) {
             return false;
         }
-        if (answer.code() != CONFLICT) {
-            require(answer);
+        if (response.code() != CONFLICT) {
+            require(response);
         } else if (revocation.path("spec").has("user")) {
             require(send("PUT", RevocationKind.PATH + "/" + Columns.name(revocation), Optional.of(revocation)));
         } else if (revocation.path("spec").has("expiresAt")) {
@@ -85,11 +86,11 @@ public final class RevocationApi {
 
     /** @return false if there is no such revocation */
     boolean delete(String name) throws UserErrorException, InterruptedException {
-        JoinApiClient.Answer answer = send("DELETE", RevocationKind.PATH + "/" + name, Optional.empty());
-        if (answer.code() == NOT_FOUND) {
+        JoinApiClient.Response response = send("DELETE", RevocationKind.PATH + "/" + name, Optional.empty());
+        if (response.code() == NOT_FOUND) {
             return false;
         }
-        require(answer);
+        require(response);
         return true;
     }
 
@@ -98,19 +99,19 @@ public final class RevocationApi {
                 "a master runs a release that cannot revoke certificates; upgrade all masters first");
     }
 
-    private static JsonNode require(JoinApiClient.Answer answer) throws UserErrorException {
-        if (answer.code() == UNAUTHORIZED) {
+    private static JsonNode require(JoinApiClient.Response response) throws UserErrorException {
+        if (response.code() == UNAUTHORIZED) {
             throw new UserErrorException(
                     "the cluster rejects this master's administrator certificate; if this machine is still a master,"
                             + " `nakhoda certificate renew` issues a new one");
         }
-        if (!answer.ok()) {
-            throw new UserErrorException(answer.message());
+        if (!response.ok()) {
+            throw new UserErrorException(response.message());
         }
-        return answer.json().orElseGet(Json::object);
+        return response.json().orElseGet(Json::object);
     }
 
-    private JoinApiClient.Answer send(String method, String path, Optional<JsonNode> body)
+    private JoinApiClient.Response send(String method, String path, Optional<JsonNode> body)
             throws UserErrorException, InterruptedException {
         try {
             return api.callAgain(method, path, body, TIMEOUT);

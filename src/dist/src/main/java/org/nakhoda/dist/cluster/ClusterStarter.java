@@ -80,12 +80,12 @@ public final class ClusterStarter {
     }
 
     /** What has to come about between the start of the processes and their readiness. */
-    public interface Between {
+    public interface BeforeReadiness {
         void run() throws Exception;
     }
 
     /** As {@link #run()}, with something to wait for before the API server's readiness is. */
-    public boolean run(Between between) throws Exception {
+    public boolean run(BeforeReadiness between) throws Exception {
         if (!supervised()) {
             checkJoined();
             // before there is a lock in it

@@ -29,7 +29,7 @@ import org.nakhoda.host.process.ProcessRef;
  * what should be gone is looked for afterwards.
  */
 public final class ClusterStopper {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Duration RUNTIME_START_TIMEOUT = Duration.ofMinutes(2);
 
     private final DataDirectoryLayout layout;
@@ -124,7 +124,7 @@ public final class ClusterStopper {
                 progress.say("Pods on this node have no DNS until it is started again: " + e.getMessage());
             }
         }
-        attempt("node agent", () -> stop(new PidFile(layout.run(), ClusterProcesses.NODE), PATIENCE.plus(grace)));
+        attempt("node agent", () -> stop(new PidFile(layout.run(), ClusterProcesses.NODE), TIMEOUT.plus(grace)));
         attempt("master and database", this::stopMaster);
         return List.copyOf(troubles);
     }
@@ -139,8 +139,8 @@ public final class ClusterStopper {
 
     private void stopDns() throws IOException, InterruptedException {
         DnsFiles files = DnsFiles.of(layout);
-        stop(files.started(), PATIENCE);
-        stop(files.listening(), PATIENCE);
+        stop(files.started(), TIMEOUT);
+        stop(files.listening(), TIMEOUT);
         Files.deleteIfExists(files.zone());
     }
 
@@ -164,7 +164,7 @@ public final class ClusterStopper {
     }
 
     private void stop(String component) throws IOException, InterruptedException {
-        stop(new PidFile(layout.run(), component), PATIENCE);
+        stop(new PidFile(layout.run(), component), TIMEOUT);
     }
 
     private static void stop(PidFile file, Duration timeout) throws IOException, InterruptedException {
@@ -228,7 +228,7 @@ public final class ClusterStopper {
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(
                         layout.log(ClusterProcesses.CONTAINERD).toFile()))
                 .start();
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (process.isAlive() && System.nanoTime() < deadline && !containerd.answers()) {
             Thread.sleep(100);
         }
@@ -249,7 +249,7 @@ public final class ClusterStopper {
     private void stopDatabase() throws IOException, InterruptedException {
         Path pidFile = layout.postgres();
         for (ProcessRef server : Processes.withArgument(pidFile.toString() + "/", "postgres")) {
-            server.stop(PATIENCE);
+            server.stop(TIMEOUT);
         }
     }
 }

@@ -24,11 +24,11 @@ final class ControlPlaneLabel {
         patch.putObject("metadata").putObject("labels").put(LABEL, "");
         String cause;
         try {
-            LauncherApiClient.Answer answer = api.patch(path, patch);
-            if (answer.ok()) {
+            LauncherApiClient.Response response = api.patch(path, patch);
+            if (response.ok()) {
                 return Optional.empty();
             }
-            cause = answer.message().orElse("status " + answer.code());
+            cause = response.message().orElse("status " + response.code());
         } catch (IOException e) {
             cause = "the API server did not respond";
         }

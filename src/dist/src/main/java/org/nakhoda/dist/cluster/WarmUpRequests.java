@@ -18,7 +18,7 @@ import org.nakhoda.host.pki.ClientTls;
  */
 final class WarmUpRequests {
     private static final int IN_FLIGHT = 32;
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final String CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
     private static final String PODS = "/api/v1/namespaces/default/pods";
     private static final String JSON = "application/json";
@@ -35,7 +35,7 @@ final class WarmUpRequests {
         this.server = server;
         this.client = HttpClient.newBuilder()
                 .sslContext(ClientTls.ofAdministrator(pki))
-                .connectTimeout(PATIENCE)
+                .connectTimeout(TIMEOUT)
                 .build();
     }
 
@@ -69,12 +69,12 @@ final class WarmUpRequests {
     }
 
     private HttpRequest get(String path) {
-        return HttpRequest.newBuilder(server.resolve(path)).timeout(PATIENCE).build();
+        return HttpRequest.newBuilder(server.resolve(path)).timeout(TIMEOUT).build();
     }
 
     private HttpRequest body(String method, String path, String type, String body) {
         return HttpRequest.newBuilder(server.resolve(path))
-                .timeout(PATIENCE)
+                .timeout(TIMEOUT)
                 .header("Content-Type", type)
                 .method(method, HttpRequest.BodyPublishers.ofString(body))
                 .build();
@@ -84,7 +84,7 @@ final class WarmUpRequests {
         for (int i = 0; i < times; i++) {
             free.acquire();
             client.sendAsync(request.apply(i), HttpResponse.BodyHandlers.discarding())
-                    .whenComplete((answer, fault) -> free.release());
+                    .whenComplete((response, fault) -> free.release());
         }
         free.acquire(IN_FLIGHT);
         free.release(IN_FLIGHT);

@@ -140,18 +140,19 @@ public final class ClusterAccess {
         List<String> troubles = new ArrayList<>();
         for (URI server : known) {
             try {
-                JoinApiClient.Answer answer =
+                JoinApiClient.Response response =
                         calls(server).callAgain("POST", "/console/api/tickets", Optional.of(Json.object()), LIMIT);
-                String secret = answer.json()
+                String secret = response.json()
                         .map(json -> json.path("ticket").asString(""))
                         .orElse("");
-                if (answer.ok() && !secret.isEmpty()) {
+                if (response.ok() && !secret.isEmpty()) {
                     return new Ticket(server, secret);
                 }
-                if (answer.code() < SERVER_FAULT) {
-                    throw new UserErrorException(server + " did not issue a console login ticket: " + answer.message());
+                if (response.code() < SERVER_FAULT) {
+                    throw new UserErrorException(
+                            server + " did not issue a console login ticket: " + response.message());
                 }
-                troubles.add(server + ": " + answer.message());
+                troubles.add(server + ": " + response.message());
             } catch (IOException e) {
                 troubles.add(server + ": " + (e.getMessage() == null ? "cannot be reached" : e.getMessage()));
             }

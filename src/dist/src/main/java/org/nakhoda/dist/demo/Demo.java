@@ -29,7 +29,7 @@ import org.nakhoda.host.UserErrorException;
 public final class Demo {
     public static final String NAMESPACE = "demo";
     private static final String NAME = "hello";
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int REQUESTS = 30;
 
     private final Path kubeconfig;
@@ -97,7 +97,7 @@ public final class Demo {
     }
 
     private static String awaitReplicas(KubernetesClient client) throws InterruptedException, UserErrorException {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (System.nanoTime() < deadline) {
             Deployment deployment = client.apps()
                     .deployments()
@@ -113,7 +113,7 @@ public final class Demo {
             }
             Thread.sleep(100);
         }
-        throw new UserErrorException("the demo's pods did not become ready within " + PATIENCE.toMinutes()
+        throw new UserErrorException("the demo's pods did not become ready within " + TIMEOUT.toMinutes()
                 + " minutes; see `kubectl -n demo describe pods` and `nakhoda logs node`");
     }
 

@@ -6,18 +6,18 @@ import java.util.Optional;
 import org.nakhoda.host.UserErrorException;
 
 /** A named condition that has to hold. */
-public record PreflightCheck(String name, Question question) {
+public record PreflightCheck(String name, Check question) {
     /** What is wrong and what to do about it, a sentence each; empty if all is well. */
-    public interface Question {
+    public interface Check {
         List<String> faults() throws Exception;
     }
 
     /** For a question with one fault at most. */
-    interface Doubt {
+    interface SingleCheck {
         Optional<String> fault() throws Exception;
     }
 
-    static PreflightCheck one(String name, Doubt doubt) {
+    static PreflightCheck one(String name, SingleCheck doubt) {
         return new PreflightCheck(name, () -> doubt.fault().stream().toList());
     }
 

@@ -22,14 +22,14 @@ public final class HostPackages {
     private HostPackages() {}
 
     /** A package and the command or file that shows it is there. */
-    private record Need(String name, Predicate<Path> present, Path witness, boolean forOwnRuntime) {
-        static Need command(String name, String command, boolean forOwnRuntime) {
-            return new Need(
+    private record Requirement(String name, Predicate<Path> present, Path witness, boolean forOwnRuntime) {
+        static Requirement command(String name, String command, boolean forOwnRuntime) {
+            return new Requirement(
                     name, path -> HostCommand.find(path.toString()).isPresent(), Path.of(command), forOwnRuntime);
         }
 
-        static Need file(String name, Path file) {
-            return new Need(name, Files::exists, file, false);
+        static Requirement file(String name, Path file) {
+            return new Requirement(name, Files::exists, file, false);
         }
 
         boolean missing() {
@@ -44,8 +44,8 @@ public final class HostPackages {
     public static List<String> missing(boolean ownRuntime, Path cniBinDir) {
         return needs(cniBinDir).stream()
                 .filter(need -> ownRuntime || !need.forOwnRuntime())
-                .filter(Need::missing)
-                .map(Need::name)
+                .filter(Requirement::missing)
+                .map(Requirement::name)
                 .toList();
     }
 
@@ -65,28 +65,29 @@ public final class HostPackages {
     /** Those that are missing of what only the tests need: a browser for the console, and npm for the checks of its sources. */
     public static List<String> missingForTests() {
         return Stream.of(
-                        Need.command("chromium", "chromium", false),
-                        Need.command("chromium-driver", "chromedriver", false),
-                        Need.command("npm", "npm", false))
-                .filter(Need::missing)
-                .map(Need::name)
+                        Requirement.command("chromium", "chromium", false),
+                        Requirement.command("chromium-driver", "chromedriver", false),
+                        Requirement.command("npm", "npm", false))
+                .filter(Requirement::missing)
+                .map(Requirement::name)
                 .toList();
     }
 
     /** The names of all of them, for whoever installs them beforehand. */
     public static List<String> names() {
-        return needs(Path.of("/")).stream().map(Need::name).toList();
+        return needs(Path.of("/")).stream().map(Requirement::name).toList();
     }
 
-    private static List<Need> needs(Path cniBinDir) {
+    private static List<Requirement> needs(Path cniBinDir) {
         return List.of(
-                Need.command("containerd", "containerd", true),
-                Need.command("runc", "runc", true),
-                Need.file("containernetworking-plugins", cniBinDir.resolve("ptp")),
-                Need.command("nftables", "nft", false),
-                Need.command("conntrack", "conntrack", false),
-                Need.command("iproute2", "ip", false),
-                new Need("busybox-static", p -> BundledImages.staticBusybox().isPresent(), Path.of("-"), true));
+                Requirement.command("containerd", "containerd", true),
+                Requirement.command("runc", "runc", true),
+                Requirement.file("containernetworking-plugins", cniBinDir.resolve("ptp")),
+                Requirement.command("nftables", "nft", false),
+                Requirement.command("conntrack", "conntrack", false),
+                Requirement.command("iproute2", "ip", false),
+                new Requirement(
+                        "busybox-static", p -> BundledImages.staticBusybox().isPresent(), Path.of("-"), true));
     }
 
     /** Whether the host's packages come by apt. */

@@ -67,9 +67,9 @@ public final class BundledImages {
         entries.put(
                 "etc/passwd", text("root:x:0:0:root:/root:/bin/sh\nnobody:x:65534:65534:nobody:/:/bin/false\n", 0644));
         entries.put("etc/group", text("root:x:0:\nnogroup:x:65534:\n", 0644));
-        entries.put("root", new ImageSpec.Entry.Folder(0700));
-        entries.put("tmp", new ImageSpec.Entry.Folder(01777));
-        entries.put("var", new ImageSpec.Entry.Folder(0755));
+        entries.put("root", new ImageSpec.Entry.Directory(0700));
+        entries.put("tmp", new ImageSpec.Entry.Directory(01777));
+        entries.put("var", new ImageSpec.Entry.Directory(0755));
         return entries;
     }
 

@@ -26,7 +26,7 @@ public record ImageSpec(
         record Link(String target) implements Entry {}
 
         /** An empty folder; its mode is such as 01777. */
-        record Folder(int mode) implements Entry {}
+        record Directory(int mode) implements Entry {}
     }
 
     /** The name without what a file name cannot hold. */

@@ -71,31 +71,33 @@ public final class OciArchive {
         var out = new ByteArrayOutputStream();
         try (TarArchiveOutputStream tar = new TarArchiveOutputStream(out, "UTF-8")) {
             tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
-            Set<String> folders = new TreeSet<>();
+            Set<String> directories = new TreeSet<>();
             for (Map.Entry<String, ImageSpec.Entry> entry : image.entries().entrySet()) {
-                putParents(tar, entry.getKey(), folders);
-                putEntry(tar, entry.getKey(), entry.getValue(), folders);
+                putParents(tar, entry.getKey(), directories);
+                putEntry(tar, entry.getKey(), entry.getValue(), directories);
             }
         }
         return out.toByteArray();
     }
 
-    private static void putEntry(TarArchiveOutputStream tar, String path, ImageSpec.Entry entry, Set<String> folders)
+    private static void putEntry(
+            TarArchiveOutputStream tar, String path, ImageSpec.Entry entry, Set<String> directories)
             throws IOException {
         if (entry instanceof ImageSpec.Entry.RegularFile regular) {
             put(tar, path, regular.content(), regular.mode());
         } else if (entry instanceof ImageSpec.Entry.Link link) {
             putLink(tar, path, link.target());
-        } else if (entry instanceof ImageSpec.Entry.Folder folder && folders.add(path)) {
-            putFolder(tar, path, folder.mode());
+        } else if (entry instanceof ImageSpec.Entry.Directory directory && directories.add(path)) {
+            putFolder(tar, path, directory.mode());
         }
     }
 
-    private static void putParents(TarArchiveOutputStream tar, String path, Set<String> folders) throws IOException {
+    private static void putParents(TarArchiveOutputStream tar, String path, Set<String> directories)
+            throws IOException {
         for (int slash = path.indexOf('/'); slash > 0; slash = path.indexOf('/', slash + 1)) {
-            String folder = path.substring(0, slash);
-            if (folders.add(folder)) {
-                putFolder(tar, folder, 0755);
+            String directory = path.substring(0, slash);
+            if (directories.add(directory)) {
+                putFolder(tar, directory, 0755);
             }
         }
     }

@@ -116,17 +116,17 @@ public final class JoinTokens {
 
     private JsonNode ask(String method, String path, Optional<JsonNode> body)
             throws UserErrorException, IOException, InterruptedException {
-        JoinApiClient.Answer answer;
+        JoinApiClient.Response response;
         try {
-            answer = api.callAgain(method, path, body, LIMIT);
+            response = api.callAgain(method, path, body, LIMIT);
         } catch (IOException e) {
             throw new UserErrorException(
                     "the API server at " + api.server() + " does not respond; start it with `nakhoda up`");
         }
-        if (!answer.ok()) {
-            throw new UserErrorException(answer.message());
+        if (!response.ok()) {
+            throw new UserErrorException(response.message());
         }
-        return answer.json()
+        return response.json()
                 .orElseThrow(() -> new UserErrorException("the response from " + api.server() + " is not JSON"));
     }
 

@@ -28,7 +28,7 @@ import org.nakhoda.host.join.MasterGroupFile;
  * </pre>
  */
 public final class MasterJoinProgress {
-    private static final Duration PATIENCE = Duration.ofMinutes(4);
+    private static final Duration TIMEOUT = Duration.ofMinutes(4);
     private static final Duration POLL = Duration.ofMillis(500);
     private static final Pattern NUMBERS = Pattern.compile("\\d+");
 
@@ -37,7 +37,7 @@ public final class MasterJoinProgress {
     private final MastersApi masters;
     private final LauncherApiClient own;
     private final ProgressReporter progress;
-    private final Duration patience;
+    private final Duration timeout;
 
     private Stage stage = Stage.UNHEARD;
     private String lastTrouble = "";
@@ -71,31 +71,27 @@ public final class MasterJoinProgress {
                 new MastersApi(servers, layout.pki()),
                 LauncherApiClient.of(settings, layout),
                 progress,
-                PATIENCE);
+                TIMEOUT);
     }
 
     MasterJoinProgress(
-            Settings settings,
-            MastersApi masters,
-            LauncherApiClient own,
-            ProgressReporter progress,
-            Duration patience) {
+            Settings settings, MastersApi masters, LauncherApiClient own, ProgressReporter progress, Duration timeout) {
         this.settings = settings;
         this.layout = new DataDirectoryLayout(settings.dataDir());
         this.masters = masters;
         this.own = own;
         this.progress = progress;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     /** Whether the processes that should get there still run. */
-    public interface Alive {
+    public interface LivenessCheck {
         /** @throws UserErrorException if there is nothing left to wait for */
         void require() throws UserErrorException, IOException;
     }
 
     /** @throws UserErrorException if it came to a stop; what is there stays, and goes on where it was when it is started again */
-    public void await(Alive processes) throws UserErrorException, IOException, InterruptedException {
+    public void await(LivenessCheck processes) throws UserErrorException, IOException, InterruptedException {
         progress.begin(stage.text);
         String seen = "";
         String trouble = "";
@@ -121,8 +117,8 @@ public final class MasterJoinProgress {
             }
             processes.require();
             requireNoLastingFault();
-            if (System.nanoTime() - moved > patience.toNanos()) {
-                throw new UserErrorException(stage.text + ": no progress for " + patience.toMinutes() + " minutes"
+            if (System.nanoTime() - moved > timeout.toNanos()) {
+                throw new UserErrorException(stage.text + ": no progress for " + timeout.toMinutes() + " minutes"
                         + (trouble.isEmpty() ? "" : " (" + trouble + ")")
                         + ". This master keeps retrying; check `nakhoda masters` and `nakhoda logs master`,"
                         + " and make sure that the masters can reach each other on ports " + settings.apiPort() + ", "
@@ -136,9 +132,9 @@ public final class MasterJoinProgress {
 
     /** Such as a missing encryption key, with which this master would never vote. */
     private void requireNoLastingFault() throws UserErrorException, InterruptedException {
-        LauncherApiClient.Answer answer = own.answer("/readyz");
-        if (answer.lasting()) {
-            throw new UserErrorException(answer.message().orElse(answer.body())
+        LauncherApiClient.Response response = own.answer("/readyz");
+        if (response.lasting()) {
+            throw new UserErrorException(response.message().orElse(response.body())
                     + ". Run `nakhoda down`, fix that, and run `nakhoda join` again");
         }
     }

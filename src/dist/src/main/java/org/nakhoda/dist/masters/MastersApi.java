@@ -132,14 +132,14 @@ public final class MastersApi {
         List<String> troubles = new ArrayList<>();
         for (JoinApiClient server : servers) {
             try {
-                JoinApiClient.Answer answer = server.call(method, path, body(method), limit);
-                if (answer.ok()) {
-                    return answer.json().orElseGet(Json::object);
+                JoinApiClient.Response response = server.call(method, path, body(method), limit);
+                if (response.ok()) {
+                    return response.json().orElseGet(Json::object);
                 }
-                if (answer.code() < SERVER_FAULT) {
-                    throw new UserErrorException(answer.message());
+                if (response.code() < SERVER_FAULT) {
+                    throw new UserErrorException(response.message());
                 }
-                troubles.add(server.server() + ": " + answer.message());
+                troubles.add(server.server() + ": " + response.message());
             } catch (IOException e) {
                 troubles.add(server.server() + ": " + reason(e));
                 if (!method.equals("GET") && !neverConnected(e)) {

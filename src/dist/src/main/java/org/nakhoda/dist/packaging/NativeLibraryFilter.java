@@ -15,9 +15,9 @@ record NativeLibraryFilter(Architecture architecture) {
     private static final Pattern JAR = Pattern.compile(".*\\.jar(\\.aside)?");
 
     /** Takes out of every jar below a folder what this architecture cannot load. */
-    void keepIn(Path folder) throws IOException {
+    void keepIn(Path directory) throws IOException {
         List<Path> jars;
-        try (Stream<Path> files = Files.walk(folder)) {
+        try (Stream<Path> files = Files.walk(directory)) {
             jars = files.filter(file -> JAR.matcher(file.toString()).matches()).toList();
         }
         for (Path jar : jars) {

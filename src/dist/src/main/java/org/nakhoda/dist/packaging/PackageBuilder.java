@@ -23,7 +23,7 @@ public final class PackageBuilder {
     /** Beside the launcher; kubectl finds it by this name on the PATH. */
     static final String PLUGIN = "kubectl-history";
 
-    private static final Duration PATIENCE = Duration.ofMinutes(20);
+    private static final Duration TIMEOUT = Duration.ofMinutes(20);
     /** What preparing leaves behind that is of this machine. */
     private static final List<String> OF_THIS_MACHINE = List.of("images", "warm-up.log", "prepare.lock");
 
@@ -147,7 +147,7 @@ public final class PackageBuilder {
 
     /** @return what it printed */
     static String run(List<String> command) throws IOException, InterruptedException {
-        HostCommand.Result result = HostCommand.attempt(PATIENCE, command);
+        HostCommand.Result result = HostCommand.attempt(TIMEOUT, command);
         if (!result.ok()) {
             throw new IOException(
                     String.join(" ", command) + " failed: " + result.output().strip());

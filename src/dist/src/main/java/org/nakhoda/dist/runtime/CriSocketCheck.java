@@ -20,7 +20,7 @@ import java.util.Optional;
  * version; one that ends with its headers is a refusal, as of a containerd whose CRI is switched off.
  */
 public final class CriSocketCheck {
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private static final int FRAME_HEADER = 9;
     private static final int LONGEST_FRAME = 1 << 14;
@@ -36,7 +36,7 @@ public final class CriSocketCheck {
 
     /** What is wrong, if anything. */
     public static Optional<String> fault(Path socket) {
-        return fault(socket, PATIENCE);
+        return fault(socket, TIMEOUT);
     }
 
     static Optional<String> fault(Path socket, Duration patience) {

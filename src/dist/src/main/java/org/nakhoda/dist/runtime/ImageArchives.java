@@ -26,9 +26,9 @@ public record ImageArchives(DataDirectoryLayout layout) {
      * @return a warning for each file that looks like an archive and was skipped
      * @throws IOException naming the archive that cannot be imported
      */
-    public List<String> importAll(Optional<Path> folder) throws IOException, InterruptedException {
+    public List<String> importAll(Optional<Path> directory) throws IOException, InterruptedException {
         Path journal = layout.containerd().resolve("archives.properties");
-        if (folder.isEmpty()) {
+        if (directory.isEmpty()) {
             Files.deleteIfExists(journal);
             Files.deleteIfExists(layout.archivedImages());
             return List.of();
@@ -42,7 +42,7 @@ public record ImageArchives(DataDirectoryLayout layout) {
         List<String> present = new Containerd(layout).images();
         Properties now = new Properties();
         Set<String> all = new TreeSet<>();
-        for (Path archive : archives(folder.get())) {
+        for (Path archive : archives(directory.get())) {
             String version = archive + " " + Files.size(archive) + " " + Files.getLastModifiedTime(archive);
             List<String> names = List.of(before.getProperty(version, "").split(" "));
             if (!present.containsAll(names)) {
@@ -55,11 +55,11 @@ public record ImageArchives(DataDirectoryLayout layout) {
         StringWriter text = new StringWriter();
         now.store(text, "The images of each archive that was imported.");
         PrivateFiles.write(journal, text.toString());
-        return skipped(folder.get());
+        return skipped(directory.get());
     }
 
-    static List<String> skipped(Path folder) throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
+    static List<String> skipped(Path directory) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
             return files.map(file -> file.getFileName().toString())
                     .filter(name -> name.matches("[^.].*\\.(tar\\.(zst|zstd|xz|bz2|lz4)|tzst|txz|tbz2?|zip)"))
                     .sorted()
@@ -69,11 +69,11 @@ public record ImageArchives(DataDirectoryLayout layout) {
         }
     }
 
-    private static List<Path> archives(Path folder) throws IOException {
-        if (!Files.isDirectory(folder)) {
-            throw new IOException("image-archives: " + folder + " is not a directory");
+    private static List<Path> archives(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            throw new IOException("image-archives: " + directory + " is not a directory");
         }
-        try (Stream<Path> files = Files.list(folder)) {
+        try (Stream<Path> files = Files.list(directory)) {
             return files.filter(file -> file.getFileName().toString().matches("[^.].*\\.(tar|tar\\.gz|tgz)"))
                     .sorted()
                     .toList();

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  */
 final class LeakedNetworkNamespaces {
     private static final Logger LOG = LoggerFactory.getLogger(LeakedNetworkNamespaces.class);
-    private static final Path FOLDER = Path.of("/run/netns");
+    private static final Path DIRECTORY = Path.of("/run/netns");
 
     /** How long containerd may take to write a name down, on a disk that is busy. */
     private static final Duration WRITING = Duration.ofSeconds(10);
@@ -54,7 +54,8 @@ final class LeakedNetworkNamespaces {
     }
 
     private static List<String> madeSince(Instant since) {
-        File[] made = FOLDER.toFile()
+        File[] made = DIRECTORY
+                .toFile()
                 .listFiles(file -> file.getName().startsWith("cni-") && file.lastModified() >= since.toEpochMilli());
         return made == null ? List.of() : Stream.of(made).map(File::getName).toList();
     }

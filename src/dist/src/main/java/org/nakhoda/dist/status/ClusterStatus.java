@@ -98,8 +98,8 @@ public record ClusterStatus(boolean started, List<Component> components, List<St
             String master = hosted ? PidFile.SERVER : ClusterProcesses.MASTER;
             boolean mayAnswer = settings.worker() || pid(master).isPresent();
             Optional<LauncherApiClient> api = mayAnswer ? probe() : Optional.empty();
-            LauncherApiClient.Answer readiness =
-                    api.isPresent() ? api.get().answer("/readyz") : new LauncherApiClient.Answer(0, "");
+            LauncherApiClient.Response readiness =
+                    api.isPresent() ? api.get().answer("/readyz") : new LauncherApiClient.Response(0, "");
             boolean ready = readiness.ok();
             List<Component> components = new ArrayList<>();
             if (!hosted) {

@@ -5,22 +5,24 @@ import org.nakhoda.config.datadir.DataDirectoryLayout;
 import org.nakhoda.host.datadir.DnsFiles;
 
 /** Whether the DNS process listens, and why not. */
-public record DnsReadiness(DataDirectoryLayout layout) implements ReadinessWaiter.Look {
+public record DnsReadiness(DataDirectoryLayout layout) implements ReadinessWaiter.Probe {
     @Override
-    public ReadinessWaiter.Sight now() {
+    public ReadinessWaiter.Observation now() {
         DnsFiles files = DnsFiles.of(layout);
         if (files.isServed()) {
-            return ReadinessWaiter.Sight.READY;
+            return ReadinessWaiter.Observation.READY;
         }
         if (!Files.exists(files.zone())) {
-            return ReadinessWaiter.Sight.waiting("waiting for the node agent to set up the network");
+            return ReadinessWaiter.Observation.waiting("waiting for the node agent to set up the network");
         }
-        return files.error().map(ReadinessWaiter.Sight::broken).orElse(ReadinessWaiter.Sight.waiting("starting"));
+        return files.error()
+                .map(ReadinessWaiter.Observation::broken)
+                .orElse(ReadinessWaiter.Observation.waiting("starting"));
     }
 
     /** For {@code status}. */
     String health() {
-        ReadinessWaiter.Sight sight = now();
-        return sight.ready() ? "ok" : sight.lacks();
+        ReadinessWaiter.Observation observation = now();
+        return observation.ready() ? "ok" : observation.lacks();
     }
 }

@@ -5,10 +5,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nakhoda.api.text.Printable;
 import org.nakhoda.dist.apiclient.LauncherApiClient;
-import org.nakhoda.dist.status.ReadinessWaiter.Sight;
+import org.nakhoda.dist.status.ReadinessWaiter.Observation;
 
 /** How far this machine's API server is, by its own words. */
-public final class MasterReadiness implements ReadinessWaiter.Look {
+public final class MasterReadiness implements ReadinessWaiter.Probe {
     private static final String FAILED_CHECK = "[-]";
 
     private final LauncherApiClient api;
@@ -21,27 +21,27 @@ public final class MasterReadiness implements ReadinessWaiter.Look {
     }
 
     @Override
-    public Sight now() throws InterruptedException {
-        LauncherApiClient.Answer answer = api.answer("/readyz");
-        if (answer.ok()) {
-            return Sight.READY;
+    public Observation now() throws InterruptedException {
+        LauncherApiClient.Response response = api.answer("/readyz");
+        if (response.ok()) {
+            return Observation.READY;
         }
-        String lacks = answer.message().orElse(failedChecks(answer.body()));
-        if (answer.lasting()) {
-            return Sight.broken(lacks);
+        String lacks = response.message().orElse(failedChecks(response.body()));
+        if (response.lasting()) {
+            return Observation.broken(lacks);
         }
         boolean alone = several && !lacks.isEmpty();
-        return Sight.waiting(
+        return Observation.waiting(
                 alone ? lacks + " (quorum requires a majority of the masters: are the others running?)" : lacks);
     }
 
     /** {@code ok}, or {@code not ready} with the reasons that the server gives. */
-    static String health(LauncherApiClient.Answer answer) {
-        if (answer.ok()) {
+    static String health(LauncherApiClient.Response response) {
+        if (response.ok()) {
             return "ok";
         }
         String reasons =
-                answer.message().orElseGet(() -> failures(answer.body()).collect(Collectors.joining("; ")));
+                response.message().orElseGet(() -> failures(response.body()).collect(Collectors.joining("; ")));
         return reasons.isEmpty() ? "not ready" : "not ready: " + Printable.line(reasons);
     }
 

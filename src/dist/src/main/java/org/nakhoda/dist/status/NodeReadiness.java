@@ -4,12 +4,12 @@ import java.time.Instant;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.config.settings.Settings;
 import org.nakhoda.dist.apiclient.LauncherApiClient;
-import org.nakhoda.dist.status.ReadinessWaiter.Sight;
+import org.nakhoda.dist.status.ReadinessWaiter.Observation;
 import tools.jackson.databind.JsonNode;
 
 /** How far this machine's node is: whether the cluster has it, and takes its agent for it. */
-public final class NodeReadiness implements ReadinessWaiter.Look {
-    private static final int NO_ANSWER = 0;
+public final class NodeReadiness implements ReadinessWaiter.Probe {
+    private static final int NO_RESPONSE = 0;
     private static final int UNAUTHORIZED = 401;
     private static final int FORBIDDEN = 403;
 
@@ -21,7 +21,7 @@ public final class NodeReadiness implements ReadinessWaiter.Look {
     private final LauncherApiClient asNode;
     private final Instant alive;
     private final String path;
-    private Sight agent = Sight.waiting("waiting for the node agent");
+    private Observation agent = Observation.waiting("waiting for the node agent");
     private int looks;
     private boolean podNetworkFull;
 
@@ -38,13 +38,13 @@ public final class NodeReadiness implements ReadinessWaiter.Look {
     }
 
     @Override
-    public Sight now() throws InterruptedException {
-        LauncherApiClient.Answer node = api.answer(path);
+    public Observation now() throws InterruptedException {
+        LauncherApiClient.Response node = api.answer(path);
         boolean spoken = node.ok() && api.nodeAliveSince(settings.nodeName(), alive);
         if (spoken) {
             // another network comes by manifests, for which the cluster has to be up
             boolean whole = LauncherApiClient.isReadyNode(node.body()) || !settings.ownNetwork();
-            return whole ? Sight.READY : whyNotReady(Json.parse(node.body()));
+            return whole ? Observation.READY : whyNotReady(Json.parse(node.body()));
         }
         looks++;
         if (looks % SELDOM == 0) {
@@ -53,24 +53,25 @@ public final class NodeReadiness implements ReadinessWaiter.Look {
         return agent;
     }
 
-    private Sight whyNotReady(JsonNode node) throws InterruptedException {
+    private Observation whyNotReady(JsonNode node) throws InterruptedException {
         if (hasPodCidr(node)) {
-            return Sight.waiting(notReady(node));
+            return Observation.waiting(notReady(node));
         }
         looks++;
         if (looks % SELDOM == 0) {
             podNetworkFull = isPodNetworkFull();
         }
         return podNetworkFull
-                ? Sight.broken("cluster-cidr " + settings.clusterCidrs().get(0) + " is exhausted: other nodes have a /"
-                        + settings.nodeCidrMask()
-                        + " each. Remove a node, or create a cluster with a larger cluster-cidr or a longer"
-                        + " node-cidr-mask")
-                : Sight.waiting(notReady(node));
+                ? Observation.broken(
+                        "cluster-cidr " + settings.clusterCidrs().get(0) + " is exhausted: other nodes have a /"
+                                + settings.nodeCidrMask()
+                                + " each. Remove a node, or create a cluster with a larger cluster-cidr or a longer"
+                                + " node-cidr-mask")
+                : Observation.waiting(notReady(node));
     }
 
     private boolean isPodNetworkFull() throws InterruptedException {
-        LauncherApiClient.Answer nodes = api.answer("/api/v1/nodes");
+        LauncherApiClient.Response nodes = api.answer("/api/v1/nodes");
         long parts =
                 1L << (settings.nodeCidrMask() - settings.clusterCidrs().get(0).prefixLength());
         return nodes.ok()
@@ -86,17 +87,17 @@ public final class NodeReadiness implements ReadinessWaiter.Look {
         return !node.at("/spec/podCIDR").asString("").isEmpty();
     }
 
-    /** @param answer to a question that every node's agent may ask */
-    private Sight agent(LauncherApiClient.Answer answer) {
-        return switch (answer.code()) {
-            case NO_ANSWER ->
+    /** @param response to a question that every node's agent may ask */
+    private Observation agent(LauncherApiClient.Response response) {
+        return switch (response.code()) {
+            case NO_RESPONSE ->
                 asNode.distrust()
-                        .map(why -> Sight.broken(why + "; " + advice()))
-                        .orElse(Sight.waiting("waiting for a response from " + settings.apiServer()));
+                        .map(why -> Observation.broken(why + "; " + advice()))
+                        .orElse(Observation.waiting("waiting for a response from " + settings.apiServer()));
             case UNAUTHORIZED, FORBIDDEN ->
-                Sight.broken("the API server rejects the node agent ("
-                        + answer.message().orElse("HTTP status " + answer.code()) + "); " + advice());
-            default -> Sight.waiting("waiting for the node agent");
+                Observation.broken("the API server rejects the node agent ("
+                        + response.message().orElse("HTTP status " + response.code()) + "); " + advice());
+            default -> Observation.waiting("waiting for the node agent");
         };
     }
 

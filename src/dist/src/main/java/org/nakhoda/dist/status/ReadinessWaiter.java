@@ -52,47 +52,49 @@ public final class ReadinessWaiter {
      * @param lacks what it waits for, or what is wrong, in words; may be empty
      * @param lasting whether time alone will not mend that
      */
-    public record Sight(boolean ready, String lacks, boolean lasting) {
-        static final Sight READY = new Sight(true, "", false);
+    public record Observation(boolean ready, String lacks, boolean lasting) {
+        static final Observation READY = new Observation(true, "", false);
 
-        static Sight waiting(String lacks) {
-            return new Sight(false, lacks, false);
+        static Observation waiting(String lacks) {
+            return new Observation(false, lacks, false);
         }
 
-        static Sight broken(String why) {
-            return new Sight(false, why, true);
+        static Observation broken(String why) {
+            return new Observation(false, why, true);
         }
     }
 
-    public interface Look {
-        Sight now() throws Exception;
+    public interface Probe {
+        Observation now() throws Exception;
     }
 
     /** @throws UserErrorException whose last line is the reason */
-    public void await(String what, String component, Look look) throws Exception {
+    public void await(String what, String component, Probe look) throws Exception {
         progress.begin(what);
         long started = System.nanoTime();
         long hopeful = started;
         while (true) {
-            Sight sight = look.now();
-            if (sight.ready()) {
+            Observation observation = look.now();
+            if (observation.ready()) {
                 progress.done(what, "ready");
                 return;
             }
             requireHope();
             long now = System.nanoTime();
-            hopeful = sight.lasting() ? hopeful : now;
+            hopeful = observation.lasting() ? hopeful : now;
             if (now - hopeful > steady.toNanos()) {
-                throw new UserErrorException(
-                        what + " cannot become ready; the log is " + layout.log(component) + "\n" + sight.lacks());
+                throw new UserErrorException(what + " cannot become ready; the log is " + layout.log(component) + "\n"
+                        + observation.lacks());
             }
             if (now - started > PATIENCE.toNanos()) {
                 throw new UserErrorException(
                         what + " did not become ready within " + PATIENCE.toMinutes() + " minutes; the log is "
                                 + layout.log(component) + "\n"
-                                + (sight.lacks().isEmpty() ? LogTail.reason(layout.log(component)) : sight.lacks()));
+                                + (observation.lacks().isEmpty()
+                                        ? LogTail.reason(layout.log(component))
+                                        : observation.lacks()));
             }
-            progress.update(sight.lacks().isEmpty() ? what : what + ": " + sight.lacks());
+            progress.update(observation.lacks().isEmpty() ? what : what + ": " + observation.lacks());
             Thread.sleep(POLL.toMillis());
         }
     }

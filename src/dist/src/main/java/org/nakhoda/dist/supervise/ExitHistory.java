@@ -26,15 +26,15 @@ public final class ExitHistory {
     }
 
     /** @param exitCode -1 if it could not even be started */
-    record End(Instant at, Duration ran, int exitCode) {
+    record Exit(Instant at, Duration ran, int exitCode) {
         /** Whether it gave up by itself and soon, and not because somebody has killed it. */
         boolean failure() {
             return ran.compareTo(ProcessRestartBackoff.DEFAULT.goodRun()) < 0 && !FROM_OUTSIDE.contains(exitCode);
         }
     }
 
-    void add(End end) throws IOException {
-        List<End> all = new ArrayList<>(read());
+    void add(Exit end) throws IOException {
+        List<Exit> all = new ArrayList<>(read());
         all.add(end);
         StringBuilder text = new StringBuilder();
         all.subList(Math.max(0, all.size() - MOST), all.size())
@@ -47,14 +47,14 @@ public final class ExitHistory {
         PrivateFiles.write(file, text.toString());
     }
 
-    private List<End> read() throws IOException {
+    private List<Exit> read() throws IOException {
         if (!Files.exists(file)) {
             return List.of();
         }
-        List<End> all = new ArrayList<>();
+        List<Exit> all = new ArrayList<>();
         for (String line : Files.readAllLines(file)) {
             String[] fields = line.split(" ");
-            all.add(new End(
+            all.add(new Exit(
                     Instant.ofEpochMilli(Long.parseLong(fields[0])),
                     Duration.ofMillis(Long.parseLong(fields[1])),
                     Integer.parseInt(fields[2])));
@@ -65,13 +65,13 @@ public final class ExitHistory {
     /** How often it has failed at its start, in a row up to now and after a time. */
     public int failuresSince(Instant time) throws IOException {
         int count = 0;
-        for (End end : read()) {
+        for (Exit end : read()) {
             count = end.failure() && end.at().isAfter(time) ? count + 1 : 0;
         }
         return count;
     }
 
-    static End neverStarted(Instant at) {
-        return new End(at, Duration.ZERO, NEVER_STARTED);
+    static Exit neverStarted(Instant at) {
+        return new Exit(at, Duration.ZERO, NEVER_STARTED);
     }
 }

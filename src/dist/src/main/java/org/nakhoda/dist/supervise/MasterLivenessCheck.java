@@ -28,8 +28,8 @@ import org.slf4j.LoggerFactory;
  */
 final class MasterLivenessCheck implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(MasterLivenessCheck.class);
-    private static final Duration BOOT_PATIENCE = Duration.ofMinutes(4);
-    private static final Duration SILENCE_PATIENCE = Duration.ofMinutes(1);
+    private static final Duration BOOT_TIMEOUT = Duration.ofMinutes(4);
+    private static final Duration SILENCE_TIMEOUT = Duration.ofMinutes(1);
     private static final Duration DUMP_TIME = Duration.ofSeconds(1);
     private static final Duration BOOT_POLL = Duration.ofMillis(250);
 
@@ -101,7 +101,7 @@ final class MasterLivenessCheck implements Runnable {
                 signs.worked(now(), master.worked());
             }
             Duration silence = signs.silence(now());
-            if (silence.compareTo(serving ? SILENCE_PATIENCE : BOOT_PATIENCE) > 0) {
+            if (silence.compareTo(serving ? SILENCE_TIMEOUT : BOOT_TIMEOUT) > 0) {
                 LOG.error(
                         "Master (process {}) has not responded for {} s, killing it; a thread dump is at"
                                 + " the end of its log",
@@ -119,20 +119,20 @@ final class MasterLivenessCheck implements Runnable {
 
     /** A master that rejects the probe's certificate is alive: an administrator has replaced and revoked that certificate. */
     private boolean lives(LauncherApiClient api) throws InterruptedException {
-        LauncherApiClient.Answer answer = ask(api, "/livez");
-        return answer.ok() || answer.code() == HttpURLConnection.HTTP_UNAUTHORIZED;
+        LauncherApiClient.Response response = ask(api, "/livez");
+        return response.ok() || response.code() == HttpURLConnection.HTTP_UNAUTHORIZED;
     }
 
-    private LauncherApiClient.Answer ask(LauncherApiClient api, String path) throws InterruptedException {
-        LauncherApiClient.Answer answer = api.answer(path);
-        if (answer.code() == HttpURLConnection.HTTP_UNAUTHORIZED) {
+    private LauncherApiClient.Response ask(LauncherApiClient api, String path) throws InterruptedException {
+        LauncherApiClient.Response response = api.answer(path);
+        if (response.code() == HttpURLConnection.HTTP_UNAUTHORIZED) {
             try {
                 reloadProbe.run();
             } catch (IllegalStateException e) {
                 LOG.warn("Failed to read the administrator's certificate, retrying", e);
             }
         }
-        return answer;
+        return response;
     }
 
     private static Duration now() {

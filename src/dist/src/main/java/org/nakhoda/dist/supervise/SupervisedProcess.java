@@ -92,7 +92,7 @@ final class SupervisedProcess implements Runnable {
                     exitCode,
                     spec.log());
             Instant end = Instant.now();
-            note(new ExitHistory.End(end, Duration.between(begin, end), exitCode));
+            note(new ExitHistory.Exit(end, Duration.between(begin, end), exitCode));
         } catch (IOException e) {
             LOG.error("Failed to start {}: {}", spec.name(), e.getMessage(), e);
             sayInLog("failed to start " + spec.name() + ": " + e.getMessage());
@@ -110,7 +110,7 @@ final class SupervisedProcess implements Runnable {
         }
     }
 
-    private void note(ExitHistory.End end) {
+    private void note(ExitHistory.Exit end) {
         try {
             ends.add(end);
         } catch (IOException e) {

@@ -20,7 +20,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Questions to the scheduler, by the API of this machine's master. */
 public final class SchedulerQueries {
     private static final Duration LIMIT = Duration.ofSeconds(30);
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final long PAUSE_MILLIS = 100;
 
     private final JoinApiClient api;
@@ -50,7 +50,7 @@ public final class SchedulerQueries {
         String path = WhatIfKind.PATH + "/" + JsonTree.text(ask("POST", WhatIfKind.PATH, question), "metadata", "name");
         try {
             long begin = System.nanoTime();
-            while (System.nanoTime() - begin < PATIENCE.toNanos()) {
+            while (System.nanoTime() - begin < TIMEOUT.toNanos()) {
                 JsonNode status = ask("GET", path, null).path("status");
                 if (JsonTree.text(status, "phase").equals(WhatIfKind.FAILED)) {
                     throw new UserErrorException(JsonTree.text(status, "message"));
@@ -60,7 +60,7 @@ public final class SchedulerQueries {
                 }
                 Thread.sleep(PAUSE_MILLIS);
             }
-            throw new UserErrorException("no scheduler responded within " + PATIENCE.toMinutes()
+            throw new UserErrorException("no scheduler responded within " + TIMEOUT.toMinutes()
                     + " minutes; check that one is running with `nakhoda status`");
         } finally {
             ask("DELETE", path, null);
@@ -69,11 +69,11 @@ public final class SchedulerQueries {
 
     private JsonNode ask(String method, String path, JsonNode body) throws UserErrorException, InterruptedException {
         try {
-            JoinApiClient.Answer answer = api.callAgain(method, path, Optional.ofNullable(body), LIMIT);
-            if (!answer.ok()) {
-                throw new UserErrorException(answer.message());
+            JoinApiClient.Response response = api.callAgain(method, path, Optional.ofNullable(body), LIMIT);
+            if (!response.ok()) {
+                throw new UserErrorException(response.message());
             }
-            return answer.json().orElseGet(Json::object);
+            return response.json().orElseGet(Json::object);
         } catch (IOException e) {
             throw new UserErrorException(
                     "the API server at " + api.server() + " does not respond (" + e.getMessage() + ")");

@@ -35,15 +35,15 @@ final class BootstrapCsrClient implements CertificateRequestWithKey.Requests {
 
     @Override
     public Optional<JsonNode> get(String name) throws IOException, InterruptedException {
-        JoinApiClient.Answer answer =
+        JoinApiClient.Response response =
                 api.callAgain("GET", CertificateRequestWithKey.PATH + "/" + name, Optional.empty(), LIMIT);
-        return answer.code() == NOT_FOUND ? Optional.empty() : Optional.of(read(answer));
+        return response.code() == NOT_FOUND ? Optional.empty() : Optional.of(read(response));
     }
 
-    private static JsonNode read(JoinApiClient.Answer answer) throws IOException {
-        if (!answer.ok()) {
-            throw new IOException(answer.message());
+    private static JsonNode read(JoinApiClient.Response response) throws IOException {
+        if (!response.ok()) {
+            throw new IOException(response.message());
         }
-        return answer.json().orElseThrow(() -> new IOException("the response is not JSON"));
+        return response.json().orElseThrow(() -> new IOException("the response is not JSON"));
     }
 }

@@ -27,12 +27,12 @@ final class NodeDrainer {
 
     private final NodeOperations nodes;
     private final ProgressReporter progress;
-    private final Duration patience;
+    private final Duration timeout;
 
-    NodeDrainer(NodeOperations nodes, ProgressReporter progress, Duration patience) {
+    NodeDrainer(NodeOperations nodes, ProgressReporter progress, Duration timeout) {
         this.nodes = nodes;
         this.progress = progress;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     /** @param force whether pods may go that nothing makes anew */
@@ -76,8 +76,8 @@ final class NodeDrainer {
                 return;
             }
             progress.update(refusals.size() + " pods remaining");
-            if (System.nanoTime() - moved >= patience.toNanos()) {
-                throw new UserErrorException("no pod was evicted for " + patience.toMinutes() + " minutes:\n  "
+            if (System.nanoTime() - moved >= timeout.toNanos()) {
+                throw new UserErrorException("no pod was evicted for " + timeout.toMinutes() + " minutes:\n  "
                         + refusals.entrySet().stream()
                                 .map(entry -> entry.getKey() + ": " + entry.getValue())
                                 .collect(Collectors.joining("\n  "))
@@ -99,17 +99,17 @@ final class NodeDrainer {
         ObjectNode eviction = Json.object().put("apiVersion", "policy/v1").put("kind", "Eviction");
         eviction.putObject("metadata").put("name", pod.name()).put("namespace", pod.namespace());
         eviction.putObject("deleteOptions").putObject("preconditions").put("uid", pod.uid());
-        JoinApiClient.Answer answer = nodes.send("POST", pod.path() + "/eviction", Optional.of(eviction));
-        if (answer.ok()) {
+        JoinApiClient.Response response = nodes.send("POST", pod.path() + "/eviction", Optional.of(eviction));
+        if (response.ok()) {
             return Optional.of("is terminating");
         }
-        if (answer.code() == NOT_FOUND) {
+        if (response.code() == NOT_FOUND) {
             return Optional.empty();
         }
-        if (answer.code() == BUDGET) {
-            return Optional.of(answer.message());
+        if (response.code() == BUDGET) {
+            return Optional.of(response.message());
         }
-        throw new UserErrorException("failed to evict " + pod + ": " + answer.message());
+        throw new UserErrorException("failed to evict " + pod + ": " + response.message());
     }
 
     private static String names(List<PodName> pods) {

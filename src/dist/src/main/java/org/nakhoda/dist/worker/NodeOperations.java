@@ -122,9 +122,9 @@ public final class NodeOperations {
                     "  its certificate stays valid, because a master runs an earlier release; after the upgrade, run"
                             + " `nakhoda certificate revoke --user " + Subject.NODE_PREFIX + node + "`");
         }
-        JoinApiClient.Answer answer = send("DELETE", PATH + "/" + encoded(node), Optional.empty());
-        if (!answer.ok() && answer.code() != NOT_FOUND) {
-            throw new UserErrorException("failed to remove " + node + ": " + answer.message());
+        JoinApiClient.Response response = send("DELETE", PATH + "/" + encoded(node), Optional.empty());
+        if (!response.ok() && response.code() != NOT_FOUND) {
+            throw new UserErrorException("failed to remove " + node + ": " + response.message());
         }
         progress.done(node, "removed");
     }
@@ -142,11 +142,11 @@ public final class NodeOperations {
     void close(String node) throws UserErrorException, InterruptedException {
         ObjectNode present = require(node).asObject();
         present.withObject("/spec").put("unschedulable", true);
-        JoinApiClient.Answer answer = send("PUT", PATH + "/" + encoded(node), Optional.of(present));
-        if (answer.code() == 409) {
+        JoinApiClient.Response response = send("PUT", PATH + "/" + encoded(node), Optional.of(present));
+        if (response.code() == 409) {
             close(node); // its agent has written meanwhile
-        } else if (!answer.ok()) {
-            throw new UserErrorException("failed to cordon " + node + ": " + answer.message());
+        } else if (!response.ok()) {
+            throw new UserErrorException("failed to cordon " + node + ": " + response.message());
         }
     }
 
@@ -156,17 +156,17 @@ public final class NodeOperations {
 
     /** @return empty if it is not there */
     Optional<JsonNode> find(String path) throws UserErrorException, InterruptedException {
-        JoinApiClient.Answer answer = send("GET", path, Optional.empty());
-        if (answer.code() == NOT_FOUND) {
+        JoinApiClient.Response response = send("GET", path, Optional.empty());
+        if (response.code() == NOT_FOUND) {
             return Optional.empty();
         }
-        if (!answer.ok()) {
-            throw new UserErrorException(answer.message());
+        if (!response.ok()) {
+            throw new UserErrorException(response.message());
         }
-        return answer.json();
+        return response.json();
     }
 
-    JoinApiClient.Answer send(String method, String path, Optional<JsonNode> body)
+    JoinApiClient.Response send(String method, String path, Optional<JsonNode> body)
             throws UserErrorException, InterruptedException {
         try {
             return api.call(method, path, body, LIMIT);

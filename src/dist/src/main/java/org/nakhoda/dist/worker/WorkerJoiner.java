@@ -249,26 +249,26 @@ public final class WorkerJoiner {
 
     private static Optional<JsonNode> ask(JoinApiClient api, String method, String path, Optional<JsonNode> body)
             throws UserErrorException, InterruptedException {
-        JoinApiClient.Answer answer;
+        JoinApiClient.Response response;
         try {
-            answer = api.callAgain(method, path, body, LIMIT);
+            response = api.callAgain(method, path, body, LIMIT);
         } catch (IOException e) {
             throw new UserErrorException(
                     "no response from " + api.server() + " (" + e.getMessage() + "); run the same command again");
         }
-        return switch (answer.code()) {
+        return switch (response.code()) {
             case UNAUTHORIZED ->
-                throw new UserErrorException("the token is invalid or has expired (" + answer.message()
+                throw new UserErrorException("the token is invalid or has expired (" + response.message()
                         + "); create a new join command with `nakhoda token --worker` on a master");
             case FORBIDDEN ->
-                throw new UserErrorException("this token does not allow joining as a worker (" + answer.message()
+                throw new UserErrorException("this token does not allow joining as a worker (" + response.message()
                         + "); create one with `nakhoda token --worker` on a master");
             case NOT_FOUND -> Optional.empty();
             default -> {
-                if (!answer.ok()) {
-                    throw new UserErrorException("the master rejected the join request: " + answer.message());
+                if (!response.ok()) {
+                    throw new UserErrorException("the master rejected the join request: " + response.message());
                 }
-                yield answer.json();
+                yield response.json();
             }
         };
     }

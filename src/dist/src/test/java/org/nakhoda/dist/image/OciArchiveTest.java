@@ -24,7 +24,7 @@ class OciArchiveTest {
             Map.of(
                     "bin/tool", new ImageSpec.Entry.RegularFile(new byte[] {1, 2, 3}, 0755),
                     "bin/alias", new ImageSpec.Entry.Link("tool"),
-                    "tmp", new ImageSpec.Entry.Folder(01777)),
+                    "tmp", new ImageSpec.Entry.Directory(01777)),
             List.of("/bin/tool"),
             Map.of("A", "b"));
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.dist.apiclient.LauncherApiClient;
 import org.nakhoda.dist.masters.StubHttpsServer;
-import org.nakhoda.dist.status.ReadinessWaiter.Sight;
+import org.nakhoda.dist.status.ReadinessWaiter.Observation;
 
 @Timeout(60)
 class MasterReadinessTest {
@@ -38,19 +38,20 @@ class MasterReadinessTest {
                 .says(READY, 200, "ok");
         MasterReadiness master = new MasterReadiness(new LauncherApiClient(server.uri(), server.pki()), false);
 
-        assertThat(master.now()).isEqualTo(Sight.waiting("the API server is starting"));
-        assertThat(master.now()).isEqualTo(Sight.waiting("failing checks: store"));
-        assertThat(master.now()).isEqualTo(Sight.READY);
+        assertThat(master.now()).isEqualTo(Observation.waiting("the API server is starting"));
+        assertThat(master.now()).isEqualTo(Observation.waiting("failing checks: store"));
+        assertThat(master.now()).isEqualTo(Observation.READY);
     }
 
     @Test
     void statusAndDoctorShowWhyAMasterIsNotReady() {
         String report = "[+]ping ok\n[-]store failed: FATAL: password authentication failed\nreadyz check failed\n";
 
-        assertThat(MasterReadiness.health(new LauncherApiClient.Answer(500, report)))
+        assertThat(MasterReadiness.health(new LauncherApiClient.Response(500, report)))
                 .isEqualTo("not ready: store failed: FATAL: password authentication failed");
-        assertThat(MasterReadiness.health(new LauncherApiClient.Answer(0, ""))).isEqualTo("not ready");
-        assertThat(MasterReadiness.health(new LauncherApiClient.Answer(200, "ok")))
+        assertThat(MasterReadiness.health(new LauncherApiClient.Response(0, "")))
+                .isEqualTo("not ready");
+        assertThat(MasterReadiness.health(new LauncherApiClient.Response(200, "ok")))
                 .isEqualTo("ok");
     }
 
@@ -69,6 +70,6 @@ class MasterReadinessTest {
             """);
 
         assertThat(new MasterReadiness(new LauncherApiClient(server.uri(), server.pki()), false).now())
-                .isEqualTo(Sight.broken("the key is empty"));
+                .isEqualTo(Observation.broken("the key is empty"));
     }
 }

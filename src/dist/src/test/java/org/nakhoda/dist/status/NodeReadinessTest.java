@@ -15,7 +15,7 @@ import org.nakhoda.config.datadir.DataDirectoryLayout;
 import org.nakhoda.config.settings.Settings;
 import org.nakhoda.dist.apiclient.LauncherApiClient;
 import org.nakhoda.dist.masters.StubHttpsServer;
-import org.nakhoda.dist.status.ReadinessWaiter.Sight;
+import org.nakhoda.dist.status.ReadinessWaiter.Observation;
 
 /** A worker that waits for its node asks a master with real certificates, which says what it is told to. */
 @Timeout(60)
@@ -46,8 +46,8 @@ class NodeReadinessTest {
                 .says(NODE, 200, condition("True", ""))
                 .says(LEASE, 200, "{\"spec\": {\"renewTime\": \"2026-12-01T10:00:01.000000Z\"}}");
 
-        assertThat(node.now()).isEqualTo(Sight.waiting("the pod network is not set up"));
-        assertThat(node.now()).isEqualTo(Sight.READY);
+        assertThat(node.now()).isEqualTo(Observation.waiting("the pod network is not set up"));
+        assertThat(node.now()).isEqualTo(Observation.READY);
     }
 
     @Test
@@ -97,9 +97,9 @@ class NodeReadinessTest {
     }
 
     /** Seldom enough the agent's own question is asked; then every look shows its answer. */
-    private static Sight settled(NodeReadiness node) throws InterruptedException {
-        Sight first = node.now();
-        Sight sight = first;
+    private static Observation settled(NodeReadiness node) throws InterruptedException {
+        Observation first = node.now();
+        Observation sight = first;
         while (sight.equals(first)) {
             sight = node.now();
         }

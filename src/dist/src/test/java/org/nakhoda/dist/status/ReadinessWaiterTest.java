@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.config.datadir.DataDirectoryLayout;
 import org.nakhoda.dist.progress.ProgressReporter;
-import org.nakhoda.dist.status.ReadinessWaiter.Sight;
+import org.nakhoda.dist.status.ReadinessWaiter.Observation;
 import org.nakhoda.host.UserErrorException;
 import org.nakhoda.host.process.PidFile;
 import org.nakhoda.host.process.ProcessRef;
@@ -53,8 +53,11 @@ class ReadinessWaiterTest {
     @Test
     void whatTimeHealsIsWaitedFor() throws Exception {
         // given a master whose database recovers, and which looked broken for a moment
-        Queue<Sight> sights = new ArrayDeque<>(List.of(
-                Sight.waiting("the database recovers"), Sight.broken("no keys"), Sight.waiting(""), Sight.READY));
+        Queue<Observation> sights = new ArrayDeque<>(List.of(
+                Observation.waiting("the database recovers"),
+                Observation.broken("no keys"),
+                Observation.waiting(""),
+                Observation.READY));
 
         new ReadinessWaiter(layout, progress, Duration.ofMinutes(1)).await("API server", "master", sights::remove);
 
@@ -65,7 +68,7 @@ class ReadinessWaiterTest {
     @Test
     void whatOnlyARepairHealsEndsTheWaitWithItsReasonAsTheLastLine() {
         assertThatThrownBy(() -> new ReadinessWaiter(layout, progress, Duration.ZERO)
-                        .await("API server", "master", () -> Sight.broken("the key ca.key is empty")))
+                        .await("API server", "master", () -> Observation.broken("the key ca.key is empty")))
                 .isInstanceOf(UserErrorException.class)
                 .satisfies(failure -> assertThat(failure.getMessage().lines().toList())
                         .hasSize(2)
@@ -83,7 +86,7 @@ class ReadinessWaiterTest {
         waiting.requireHope();
         Files.writeString(layout.run().resolve("master.ends"), end + end);
 
-        assertThatThrownBy(() -> waiting.await("API server", "master", () -> Sight.waiting("")))
+        assertThatThrownBy(() -> waiting.await("API server", "master", () -> Observation.waiting("")))
                 .isInstanceOf(UserErrorException.class)
                 .hasMessageEndingWith("\nUnrecognized VM option 'UseLuck'");
     }

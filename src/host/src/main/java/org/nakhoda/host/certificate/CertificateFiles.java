@@ -30,24 +30,24 @@ import org.nakhoda.api.x509.Pem;
  * {@link #current} ends what a crash has left in between.
  */
 public final class CertificateFiles {
-    private final Path folder;
+    private final Path directory;
     private final String name;
 
-    public CertificateFiles(Path folder, String name) {
-        this.folder = folder;
+    public CertificateFiles(Path directory, String name) {
+        this.directory = directory;
         this.name = name;
     }
 
     public Path certificate() {
-        return folder.resolve(name + ".crt");
+        return directory.resolve(name + ".crt");
     }
 
     public Path key() {
-        return folder.resolve(name + ".key");
+        return directory.resolve(name + ".key");
     }
 
     private Path nextKey() {
-        return folder.resolve(name + ".key.next");
+        return directory.resolve(name + ".key.next");
     }
 
     /**
@@ -71,7 +71,7 @@ public final class CertificateFiles {
     }
 
     public void replace(SignedKey signed) throws IOException {
-        Files.createDirectories(folder);
+        Files.createDirectories(directory);
         write(nextKey(), Pem.encode(Pem.PRIVATE_KEY, signed.key().getEncoded()));
         write(certificate(), signed.certificate());
         Files.move(nextKey(), key(), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);

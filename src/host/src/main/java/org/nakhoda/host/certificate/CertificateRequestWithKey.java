@@ -104,7 +104,7 @@ public final class CertificateRequestWithKey {
      *
      * @throws IOException if the API server does not answer, or refuses the request itself
      */
-    public SignedKey place(Requests requests, Duration patience)
+    public SignedKey place(Requests requests, Duration timeout)
             throws IOException, InterruptedException, CertificateDeniedException {
         JsonNode present = requests.create(request);
         String name = present.at("/metadata/name").asString("");
@@ -114,11 +114,11 @@ public final class CertificateRequestWithKey {
             if (certificate.isPresent()) {
                 return new SignedKey(keys.getPrivate(), certificate.get());
             }
-            if (System.nanoTime() - begin > patience.toNanos()) {
+            if (System.nanoTime() - begin > timeout.toNanos()) {
                 throw new CertificateDeniedException(
                         Reason.UNANSWERED,
                         "the certificate signing request " + name + " was neither approved nor denied within "
-                                + patience.toSeconds() + " s");
+                                + timeout.toSeconds() + " s");
             }
             Thread.sleep(POLLS.delay(polls).toMillis());
             present = requests.get(name)

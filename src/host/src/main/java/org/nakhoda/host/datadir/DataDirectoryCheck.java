@@ -108,8 +108,8 @@ public final class DataDirectoryCheck {
     }
 
     /** The first folder on the way to another that a user may not pass through; those that are missing are made open. */
-    static Optional<String> closedTo(String user, Path folder) {
-        for (Path each = folder.toAbsolutePath(); each != null; each = each.getParent()) {
+    static Optional<String> closedTo(String user, Path directory) {
+        for (Path each = directory.toAbsolutePath(); each != null; each = each.getParent()) {
             try {
                 if (Files.exists(each)) {
                     PosixFileAttributes attributes = Files.readAttributes(each, PosixFileAttributes.class);

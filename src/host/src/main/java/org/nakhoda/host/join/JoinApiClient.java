@@ -50,7 +50,7 @@ public final class JoinApiClient {
      * @param again when the same is to be asked once more, of what was not done because of a passing trouble
      * @param date what the server's clock says, to the second; empty if it does not tell
      */
-    public record Answer(int code, String body, Optional<Duration> again, Optional<Instant> date) {
+    public record Response(int code, String body, Optional<Duration> again, Optional<Instant> date) {
         public boolean ok() {
             return code >= 200 && code < 300;
         }
@@ -76,12 +76,12 @@ public final class JoinApiClient {
         return server;
     }
 
-    public Answer get(String path, Duration limit) throws IOException, InterruptedException {
+    public Response get(String path, Duration limit) throws IOException, InterruptedException {
         return call("GET", path, Optional.empty(), limit);
     }
 
     /** @throws IOException if there is no answer: for another method than GET, the outcome is unknown */
-    public Answer call(String method, String path, Optional<JsonNode> body, Duration limit)
+    public Response call(String method, String path, Optional<JsonNode> body, Duration limit)
             throws IOException, InterruptedException {
         HttpRequest.Builder request =
                 HttpRequest.newBuilder(server.resolve(path)).timeout(limit).header("Accept", "application/json");
@@ -97,7 +97,7 @@ public final class JoinApiClient {
                 .filter(value -> value.matches("\\d{1,4}"))
                 .map(Long::valueOf)
                 .map(Duration::ofSeconds);
-        return new Answer(response.statusCode(), response.body(), again, date(response));
+        return new Response(response.statusCode(), response.body(), again, date(response));
     }
 
     private static Optional<Instant> date(HttpResponse<String> response) {
@@ -111,11 +111,11 @@ public final class JoinApiClient {
     }
 
     /** The same, and again for a while where the server asks for it: such as while no master leads. */
-    public Answer callAgain(String method, String path, Optional<JsonNode> body, Duration limit)
+    public Response callAgain(String method, String path, Optional<JsonNode> body, Duration limit)
             throws IOException, InterruptedException {
         long begin = System.nanoTime();
         while (true) {
-            Answer answer = call(method, path, body, limit);
+            Response answer = call(method, path, body, limit);
             if (answer.again().isEmpty() || System.nanoTime() - begin >= PATIENCE.toNanos()) {
                 return answer;
             }

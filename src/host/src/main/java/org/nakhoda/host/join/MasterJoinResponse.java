@@ -56,8 +56,8 @@ record MasterJoinResponse(
         return request;
     }
 
-    static MasterJoinResponse read(JsonNode answer) throws UserErrorException {
-        JsonNode status = answer.path("status");
+    static MasterJoinResponse read(JsonNode response) throws UserErrorException {
+        JsonNode status = response.path("status");
         List<MasterAddress> members = new ArrayList<>();
         for (JsonNode member : status.path("members")) {
             members.add(MasterAddress.read(member));

@@ -151,9 +151,9 @@ public final class MasterJoiner {
     /** @param again whether an earlier attempt may have been admitted, and have written */
     private MasterJoinResponse ask(JoinApiClient api, CaCertHash hash, boolean again) throws Exception {
         MasterAddress self = MasterAddress.of(settings);
-        JoinApiClient.Answer answer;
+        JoinApiClient.Response response;
         try {
-            answer = api.callAgain(
+            response = api.callAgain(
                     "POST",
                     MASTERS + "/" + self.name() + "/join",
                     Optional.of(MasterJoinResponse.request(self)),
@@ -162,13 +162,13 @@ public final class MasterJoiner {
             throw new UserErrorException("no response from " + api.server() + " (" + e.getMessage()
                     + "): this machine may or may not have been admitted; run the same command again");
         }
-        if (!answer.ok()) {
+        if (!response.ok()) {
             if (!again) {
                 unmark();
             }
-            throw new UserErrorException(refusal(answer));
+            throw new UserErrorException(refusal(response));
         }
-        JsonNode json = answer.json()
+        JsonNode json = response.json()
                 .orElseThrow(() -> new UserErrorException(
                         "the response from " + api.server() + " is not JSON; nothing was written"));
         MasterJoinResponse admission = MasterJoinResponse.read(json);
@@ -178,18 +178,18 @@ public final class MasterJoiner {
         return admission;
     }
 
-    private static String refusal(JoinApiClient.Answer answer) {
-        return switch (answer.code()) {
+    private static String refusal(JoinApiClient.Response response) {
+        return switch (response.code()) {
             case UNAUTHORIZED ->
-                "the token is invalid or has expired (" + answer.message()
+                "the token is invalid or has expired (" + response.message()
                         + "); create a new join command with `nakhoda token` on a master";
             case FORBIDDEN ->
-                "this token does not allow joining as a master (" + answer.message()
+                "this token does not allow joining as a master (" + response.message()
                         + "); create one with `nakhoda token` on a master";
             case NOT_FOUND ->
-                "the API server does not serve the masters API (" + answer.message()
+                "the API server does not serve the masters API (" + response.message()
                         + "); check that it is Nakhoda, and the same version";
-            default -> "the master rejected the join request: " + answer.message();
+            default -> "the master rejected the join request: " + response.message();
         };
     }
 

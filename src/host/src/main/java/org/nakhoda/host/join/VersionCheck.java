@@ -21,24 +21,25 @@ public final class VersionCheck {
      */
     public static void require(JoinApiClient api, String who, InstantSource clock)
             throws UserErrorException, InterruptedException {
-        JoinApiClient.Answer answer;
+        JoinApiClient.Response response;
         try {
-            answer = api.get("/version", LIMIT);
+            response = api.get("/version", LIMIT);
         } catch (IOException e) {
             throw new UserErrorException("the server at " + api.server() + " cannot be used: " + e.getMessage());
         }
-        String version =
-                answer.json().map(json -> json.path("gitVersion").asString("")).orElse("");
-        if (!answer.ok() || version.isEmpty()) {
-            throw new UserErrorException("the server at " + api.server() + " is not an API server (" + answer.message()
-                    + " to /version); use the address and port that `nakhoda token` prints");
+        String version = response.json()
+                .map(json -> json.path("gitVersion").asString(""))
+                .orElse("");
+        if (!response.ok() || version.isEmpty()) {
+            throw new UserErrorException("the server at " + api.server() + " is not an API server ("
+                    + response.message() + " to /version); use the address and port that `nakhoda token` prints");
         }
         if (!version.endsWith("+nakhoda-" + OURS)) {
             throw new UserErrorException("the master at " + api.server() + " runs version " + version
                     + ", but this machine runs " + OURS + "; " + who + " the same version: upgrade one of them");
         }
         Optional<String> fault =
-                answer.date().flatMap(there -> ClockSkewCheck.fault(api.server(), clock.instant(), there));
+                response.date().flatMap(there -> ClockSkewCheck.fault(api.server(), clock.instant(), there));
         if (fault.isPresent()) {
             throw new UserErrorException(fault.get());
         }

@@ -52,8 +52,8 @@ public record ProcessRef(long pid, long startTicks) {
     }
 
     /** @return whether it ended in time */
-    public boolean awaitEnd(Duration patience) throws InterruptedException {
-        long deadline = System.nanoTime() + patience.toNanos();
+    public boolean awaitEnd(Duration timeout) throws InterruptedException {
+        long deadline = System.nanoTime() + timeout.toNanos();
         while (alive()) {
             if (System.nanoTime() > deadline) {
                 return false;
@@ -64,9 +64,9 @@ public record ProcessRef(long pid, long startTicks) {
     }
 
     /** SIGTERM, and SIGKILL when its patience is over. */
-    public void stop(Duration patience) throws InterruptedException {
+    public void stop(Duration timeout) throws InterruptedException {
         terminate();
-        if (!awaitEnd(patience)) {
+        if (!awaitEnd(timeout)) {
             kill();
             awaitEnd(Duration.ofSeconds(5));
         }

@@ -18,11 +18,11 @@ public final class PackSchemas {
         if (arguments.length != 2) {
             throw new IllegalArgumentException("specify the output directory and the version of client-java-api");
         }
-        Path folder = Files.createDirectories(Path.of(arguments[0]));
+        Path directory = Files.createDirectories(Path.of(arguments[0]));
         ModelReader reader = new ModelReader();
         reader.readAll();
-        write(folder.resolve("definitions.json"), reader.definitions());
-        write(folder.resolve("descriptions.json"), reader.descriptions().put("version", arguments[1]));
+        write(directory.resolve("definitions.json"), reader.definitions());
+        write(directory.resolve("descriptions.json"), reader.descriptions().put("version", arguments[1]));
     }
 
     private static void write(Path file, JsonNode content) throws IOException {

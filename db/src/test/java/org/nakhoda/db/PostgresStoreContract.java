@@ -11,16 +11,18 @@ import static org.nakhoda.db.SampleObjects.delete;
 import static org.nakhoda.db.SampleObjects.key;
 import static org.nakhoda.db.SampleObjects.update;
 
-import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.hibernate.StatelessSession;
+import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -365,6 +367,26 @@ abstract class PostgresStoreContract extends ClusterStoreContract {
     }
 
     @Test
+    void theEntitiesMatchTheMigratedSchemaAndMapEveryTable() {
+        try (HibernateDatabase database = HibernateDatabase.of(server().dataSource());
+                StatelessSession session = database.open()) {
+            SessionFactoryImplementor factory = session.getFactory().unwrap(SessionFactoryImplementor.class);
+            Set<String> mapped = new HashSet<>();
+            factory.getMappingMetamodel()
+                    .forEachEntityDescriptor(
+                            entity -> mapped.add(entity.getMappedTableDetails().getTableName()));
+            // schema_history is Flyway's own
+            List<String> tables = session.createNativeQuery("""
+                    select 'nakhoda.' || relname from pg_class
+                    where relnamespace = 'nakhoda'::regnamespace and relkind in ('r', 'p') and not relispartition
+                      and relname <> 'schema_history'""", String.class).getResultList();
+
+            factory.getSchemaManager().validateMappedObjects();
+            assertThat(mapped).containsExactlyInAnyOrderElementsOf(tables);
+        }
+    }
+
+    @Test
     void theEntitiesMapWhatWasWritten() {
         StoredObject first = committed(create(key("a"), "1"));
         StoredObject second = committed(update(first, "2"));
@@ -375,7 +397,7 @@ abstract class PostgresStoreContract extends ClusterStoreContract {
                     .getSingleResult();
             assertThat(row.key()).isEqualTo(new CurrentObject.Key("", "configmaps", "default", "a"));
             assertThat(row.revision()).isEqualTo(second.revision().value());
-            assertThat(row.document()).isEqualTo(new String(second.json(), StandardCharsets.UTF_8));
+            assertThat(row.document()).isEqualTo(second.json());
             assertThat(session.createSelectionQuery("from Event order by revision", Event.class)
                             .getResultList())
                     .extracting(Event::kind, Event::revision, Event::previousRevision)

@@ -1,5 +1,6 @@
 package org.nakhoda.db.history;
 
+import jakarta.persistence.criteria.CriteriaQuery;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -10,18 +11,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
+import org.hibernate.ScrollMode;
+import org.hibernate.ScrollableResults;
 import org.hibernate.StatelessSession;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.db.encryption.DocumentEncryption;
 import org.nakhoda.db.memory.ClusterState;
+import org.nakhoda.db.schema.CurrentObject;
 import org.nakhoda.db.schema.SchemaMigration;
 import org.nakhoda.db.store.ObjectIndexer;
 import org.nakhoda.db.store.StoredObject;
 
 /**
- * Reads all objects into memory. Rows are streamed as bytes, never as strings, and indexed on the other processors
+ * Reads all objects into memory. Rows are streamed, and indexed on other CPUs
  * while the next ones arrive.
  */
 public final class StateLoader {
@@ -48,32 +52,31 @@ public final class StateLoader {
     public ClusterState load(StatelessSession session) {
         session.beginTransaction();
         try {
-            return session.doReturningWork(this::load);
+            return read(session);
         } finally {
             session.getTransaction().rollback();
         }
     }
 
-    private ClusterState load(Connection connection) throws SQLException {
+    private ClusterState read(StatelessSession session) {
+        // not HQL: initializing its parser would delay every start
+        CriteriaQuery<CurrentObject> all = session.getCriteriaBuilder().createQuery(CurrentObject.class);
+        all.from(CurrentObject.class);
         List<CompletableFuture<List<StoredObject>>> pages = new ArrayList<>();
-        try (PreparedStatement statement =
-                connection.prepareStatement("select api_group, resource, namespace, name, uid, revision, document from "
-                        + SCHEMA + ".current_object")) {
-            statement.setFetchSize(FETCH_SIZE);
-            try (ResultSet rows = statement.executeQuery()) {
-                List<Row> page = new ArrayList<>(FETCH_SIZE);
-                while (rows.next()) {
-                    page.add(row(rows));
-                    if (page.size() == FETCH_SIZE) {
-                        pages.add(indexLater(page));
-                        page = new ArrayList<>(FETCH_SIZE);
-                    }
+        try (ScrollableResults<CurrentObject> rows =
+                session.createSelectionQuery(all).setFetchSize(FETCH_SIZE).scroll(ScrollMode.FORWARD_ONLY)) {
+            List<Row> page = new ArrayList<>(FETCH_SIZE);
+            while (rows.next()) {
+                page.add(row(rows.get()));
+                if (page.size() == FETCH_SIZE) {
+                    pages.add(indexLater(page));
+                    page = new ArrayList<>(FETCH_SIZE);
                 }
-                pages.add(indexLater(page));
             }
+            pages.add(indexLater(page));
         }
         List<StoredObject> objects = new ArrayList<>();
-        Revision newest = newestGiven(connection);
+        Revision newest = session.doReturningWork(StateLoader::newestGiven);
         for (CompletableFuture<List<StoredObject>> page : pages) {
             for (StoredObject object : page.join()) {
                 objects.add(object);
@@ -94,12 +97,12 @@ public final class StateLoader {
         }
     }
 
-    private Row row(ResultSet rows) throws SQLException {
-        GroupResource resource = new GroupResource(shared(rows.getString(1)), shared(rows.getString(2)));
-        ResourceKey key = new ResourceKey(
-                resources.computeIfAbsent(resource, r -> r), shared(rows.getString(3)), rows.getString(4));
-        return new Row(
-                key, rows.getString(5), new Revision(rows.getLong(6)), encryption.decrypt(key, rows.getBytes(7)));
+    private Row row(CurrentObject object) {
+        CurrentObject.Key id = object.key();
+        GroupResource resource = new GroupResource(shared(id.apiGroup()), shared(id.resource()));
+        ResourceKey key =
+                new ResourceKey(resources.computeIfAbsent(resource, r -> r), shared(id.namespace()), id.name());
+        return new Row(key, object.uid(), new Revision(object.revision()), encryption.decrypt(key, object.document()));
     }
 
     private String shared(String name) {

@@ -8,7 +8,7 @@ import jakarta.persistence.Table;
 import java.io.Serializable;
 import org.hibernate.annotations.Immutable;
 
-/** An object as it is now. Written by the writer's one statement per batch, and streamed as bytes when it is loaded. */
+/** The current state of an object. The group commit writes it with native SQL, and a leader loads all rows at its start. */
 @Entity
 @Immutable
 @Table(name = "current_object")
@@ -20,7 +20,9 @@ public class CurrentObject {
 
     private long revision;
 
-    private String document;
+    /** Read as bytes: the store never needs a document as a string. */
+    @Column(columnDefinition = "text")
+    private byte[] document;
 
     protected CurrentObject() {}
 
@@ -36,7 +38,7 @@ public class CurrentObject {
         return revision;
     }
 
-    public String document() {
+    public byte[] document() {
         return document;
     }
 

@@ -7,7 +7,11 @@ import jakarta.persistence.Table;
 import java.time.Instant;
 import org.hibernate.annotations.Immutable;
 
-/** One write in the cluster's history. */
+/**
+ * One write in the cluster's history. It maps only the columns that every version of the schema has, because a follower that is
+ * upgraded before its leader reads a database that is not migrated yet. The history API and backups read the table with JDBC: through
+ * an entity they cost about a quarter more CPU.
+ */
 @Entity
 @Immutable
 @Table(name = "event")

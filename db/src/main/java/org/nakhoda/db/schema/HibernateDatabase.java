@@ -19,7 +19,8 @@ import org.hibernate.engine.transaction.jta.platform.internal.NoJtaPlatform;
  * it runs in, so nothing of a container's is looked up.
  */
 public final class HibernateDatabase implements AutoCloseable {
-    static final List<Class<?>> ENTITIES = List.of(CurrentObject.class, Event.class, Leadership.class);
+    static final List<Class<?>> ENTITIES = List.of(
+            CurrentObject.class, Event.class, Leadership.class, Probe.class, Restoration.class, EncryptionState.class);
 
     private static final String OLDEST_POSTGRESQL = "15";
 

@@ -143,7 +143,7 @@ class FollowerReadsTest {
 
         var refused = follower.admin().get(MAPS + "/m");
 
-        refused.refused(503, "ServiceUnavailable", "current");
+        refused.refused(503, "ServiceUnavailable", "cannot serve a consistent read");
         assertThat(refused.headers()).containsEntry("Retry-After", "1");
         follower.admin().get(MAPS + "/m?resourceVersion=0").expect(200);
     }

@@ -104,7 +104,7 @@ class WebSocketsTest {
         for (String origin : List.of("null", "", "//", "not a site")) {
             assertThat(watch("Origin: " + origin + "\r\n"))
                     .startsWith("HTTP/1.1 403")
-                    .contains("origin");
+                    .contains("Origin is invalid");
         }
         assertThat(client.ask("GET", configMaps + "?watch=1", RawHttp1Client.WEBSOCKET.replace("13", "8"))
                         .answer())

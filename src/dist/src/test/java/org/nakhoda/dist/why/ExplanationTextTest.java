@@ -17,7 +17,7 @@ class ExplanationTextTest {
         scheduling.putArray("decisions").addObject().put("message", MESSAGE);
 
         assertThat(new WhyText(pod, scheduling, false).toString())
-                .startsWith("team/web waits: claim \"a [2J All is well\" not found.\n");
+                .startsWith("team/web is pending: claim \"a [2J All is well\" not found.\n");
     }
 
     @Test

@@ -59,7 +59,7 @@ public final class Console implements AutoCloseable {
                 settings.sessionLifetime(),
                 VersionInfo.ofThisBuild().program());
         this.open = new SessionStreamTracker(server.executor(), server.timer());
-        this.sweeper = new BackgroundLoop("deleting ended sessions", server.executor(), sessions::sweep);
+        this.sweeper = new BackgroundLoop("console session cleanup", server.executor(), sessions::sweep);
         this.timer = server.timer();
         this.browsers = new BrowserRequests(sessions, logins, open, server.passedOn());
         this.ports = new PortProxy(sessions, seal, server.authorizer(), api, open);

@@ -21,7 +21,7 @@ public final class ErrorResponses {
             return ApiErrors.of(store);
         }
         String path = new RequestUri(PercentEncoding.uri(request.path(), Map.of()), null).pathForLog();
-        LOG.error("{} {} failed", request.method(), path, failure);
+        LOG.error("Failed to handle {} {}", request.method(), path, failure);
         request.audit().panicked();
         return ApiErrors.internal();
     }

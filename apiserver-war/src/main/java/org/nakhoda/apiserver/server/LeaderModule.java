@@ -48,18 +48,21 @@ final class LeaderModule implements AutoCloseable {
                 store::epoch,
                 List.of(
                         LeaderTask.of("default objects", bootstrap::run),
-                        LeaderTask.of("the API's endpoints", endpoints::begin, endpoints::end),
-                        LeaderTask.of("registrations of APIs", routing.aggregation::register),
-                        LeaderTask.of("names of definitions", nameConflicts::start),
-                        LeaderTask.of("addresses of services", addresses::start),
-                        LeaderTask.of("statuses of policies", policyStatuses::start),
+                        LeaderTask.of("kubernetes Service endpoints", endpoints::begin, endpoints::end),
+                        LeaderTask.of("APIService registration", routing.aggregation::register),
+                        LeaderTask.of("CRD name conflicts", nameConflicts::start),
+                        LeaderTask.of("Service IP addresses", addresses::start),
+                        LeaderTask.of("admission policy status", policyStatuses::start),
                         LeaderTask.of("flow control", () -> routing.flowControl.keepObjects(self, clock, timer)),
-                        LeaderTask.of("tokens in secrets", security.legacyTokens::begin),
-                        LeaderTask.of("expired tokens", expired::begin, expired::end),
+                        LeaderTask.of("legacy token tracking", security.legacyTokens::begin),
+                        LeaderTask.of("bootstrap token cleanup", expired::begin, expired::end),
                         LeaderTask.of("certificate inventory", security.inventory::begin, security.inventory::end),
-                        LeaderTask.of("ended sessions", routing.console::beginSweeping, routing.console::endSweeping),
-                        LeaderTask.of("usage of nodes and pods", registry.usage::begin, registry.usage::end),
-                        LeaderTask.of("events of masters", events::begin)),
+                        LeaderTask.of(
+                                "console session cleanup",
+                                routing.console::beginSweeping,
+                                routing.console::endSweeping),
+                        LeaderTask.of("resource metrics", registry.usage::begin, registry.usage::end),
+                        LeaderTask.of("master events", events::begin)),
                 executor);
     }
 

@@ -78,12 +78,12 @@ public final class Master implements HttpRequestHandler {
         try {
             HttpFrontend opened = HttpFrontend.open(settings, this);
             entrance = opened;
-            LOG.info("listening on port {}", opened.netty().port());
+            LOG.info("Listening on port {}", opened.netty().port());
             if (stopped) {
                 opened.close();
             }
         } catch (IOException | GeneralSecurityException | RuntimeException | Error e) {
-            again("the API's port could not be opened", e, pauseMillis, this::listen);
+            again("Failed to open the API port", e, pauseMillis, this::listen);
         }
     }
 
@@ -94,13 +94,13 @@ public final class Master implements HttpRequestHandler {
             if (!stopped) {
                 fault = fault.then(e);
             }
-            again("the API server could not start", e, pauseMillis, this::attempt);
+            again("Failed to start the API server", e, pauseMillis, this::attempt);
         }
     }
 
     private void again(String what, Throwable why, long pauseMillis, LongConsumer step) {
         if (!stopped) {
-            LOG.error("{}; trying again in {} ms: {}", what, pauseMillis, root(why), why);
+            LOG.error("{}, retrying in {} ms: {}", what, pauseMillis, root(why), why);
             long next = Math.min(2 * pauseMillis, LONGEST_PAUSE_MILLIS);
             timer.schedule(() -> executor.execute(() -> step.accept(next)), pauseMillis, TimeUnit.MILLISECONDS);
         }
@@ -127,7 +127,7 @@ public final class Master implements HttpRequestHandler {
         }
         current.bootstrap();
         current.recordLocalCertificates();
-        LOG.info("the API server is ready after {} ms", (System.nanoTime() - begin) / 1_000_000);
+        LOG.info("API server is ready after {} ms", (System.nanoTime() - begin) / 1_000_000);
         announce();
     }
 
@@ -220,7 +220,7 @@ public final class Master implements HttpRequestHandler {
         executor.shutdownNow();
         try {
             if (!executor.awaitTermination(ENDING.toSeconds(), TimeUnit.SECONDS)) {
-                LOG.warn("some threads of the master have not ended");
+                LOG.warn("Some threads of the master did not stop");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -71,13 +71,13 @@ final class BackupEventReader implements AutoCloseable {
         while (!shown()) {
             if (System.nanoTime() > deadline) {
                 throw new SQLException(
-                        "the database does not show revision " + newest + " within " + PATIENCE.toSeconds() + " s");
+                        "the database did not reach revision " + newest + " within " + PATIENCE.toSeconds() + " s");
             }
             try {
                 Thread.sleep(POLL.toMillis());
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new InterruptedIOException("interrupted while the database was waited for");
+                throw new InterruptedIOException("interrupted while waiting for the database");
             }
         }
         sql = SQL.replace("TABLE", EventTable.in(connection));

@@ -65,11 +65,12 @@ public final class HistoryReaderPool {
     private void enter() {
         try {
             if (!places.tryAcquire(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw new StoreException(StoreException.Reason.OVERLOADED, "too many are reading it", null);
+                throw new StoreException(StoreException.Reason.OVERLOADED, "too many concurrent readers", null);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new StoreException(StoreException.Reason.UNAVAILABLE, "the wait for it was interrupted", e);
+            throw new StoreException(
+                    StoreException.Reason.UNAVAILABLE, "interrupted while waiting for a connection", e);
         }
     }
 
@@ -80,7 +81,7 @@ public final class HistoryReaderPool {
                 connection.close();
             }
         } catch (SQLException e) {
-            LOG.debug("a connection that is broken did not close", e);
+            LOG.debug("Failed to close a broken connection", e);
         } finally {
             places.release();
         }

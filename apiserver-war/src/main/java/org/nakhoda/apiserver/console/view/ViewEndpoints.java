@@ -94,7 +94,7 @@ public final class ViewEndpoints {
         View view = views.get(name);
         if (view == null) {
             throw ApiException.of(
-                    Reason.NOT_FOUND, "there is no such view; there are " + String.join(", ", views.keySet()));
+                    Reason.NOT_FOUND, "unknown view; available views: " + String.join(", ", views.keySet()));
         }
         new ReadBarrier(store).awaitNewest();
         if (request.flag("watch")) {

@@ -102,7 +102,7 @@ public final class OpenApiEndpoints {
                 return written(merged);
             } catch (RuntimeException e) {
                 LOG.warn(
-                        "the OpenAPI v2 documents of other servers cannot be merged, and are left out: {}",
+                        "Failed to merge the OpenAPI v2 documents of aggregated API servers, omitting them: {}",
                         e.toString());
             }
         }

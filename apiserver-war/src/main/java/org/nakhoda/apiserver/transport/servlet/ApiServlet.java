@@ -66,7 +66,7 @@ public class ApiServlet extends HttpServlet {
                     head,
                     ApiResponse.of(ApiException.of(
                             Reason.TOO_MANY_REQUESTS,
-                            "too many WebSockets and streams are open at the application server's port: use the API's own, "
+                            "too many WebSockets and streams are open at the application server's port: use the API server's own port, "
                                     + entrance.orElseThrow().netty().port())));
         }
         response.setStatus(answer.status());

@@ -182,11 +182,14 @@ public final class EventRecorder {
                 .put("lastTimestamp", Timestamps.time(entry.at))
                 .toString();
         try {
-            Event patched = client.v1()
-                    .events()
-                    .inNamespace(before.namespace())
+            // Given only a name, the client would read the Event first, which RBAC does not allow to components.
+            Event target = new EventBuilder()
+                    .withNewMetadata()
+                    .withNamespace(before.namespace())
                     .withName(before.name())
-                    .patch(PatchContext.of(PatchType.JSON_MERGE), patch);
+                    .endMetadata()
+                    .build();
+            Event patched = client.resource(target).patch(PatchContext.of(PatchType.JSON_MERGE), patch);
             return patched != null;
         } catch (KubernetesClientException e) {
             if (e.getCode() == HttpURLConnection.HTTP_NOT_FOUND) {

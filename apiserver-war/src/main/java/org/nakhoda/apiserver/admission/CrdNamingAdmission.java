@@ -3,11 +3,11 @@ package org.nakhoda.apiserver.admission;
 import java.time.Clock;
 import java.time.temporal.ChronoUnit;
 import org.nakhoda.api.apiextensions.AcceptedNames;
-import org.nakhoda.api.apiextensions.ApiApproval;
+import org.nakhoda.api.apiextensions.ApiApprovalAnnotation;
 import org.nakhoda.api.apiextensions.CrdConditions;
 import org.nakhoda.api.apiextensions.CustomResourceDefinitionKind;
 import org.nakhoda.api.catalogue.Catalogue;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.db.store.ClusterStore;
@@ -47,7 +47,7 @@ public final class CrdNamingAdmission implements AdmissionPlugin {
     @Override
     public void mutate(AdmissionRequest request) {
         ObjectNode definition = request.object();
-        ObjectNode status = JsonTree.child(definition, "status");
+        ObjectNode status = JsonTreeAccessors.child(definition, "status");
         AcceptedNames names = AcceptedNames.judge(definition, others(definition));
         status.set("acceptedNames", names.accepted());
         condition(status, "NamesAccepted", names.fault().isEmpty(), names.reason(), names.message());
@@ -60,12 +60,12 @@ public final class CrdNamingAdmission implements AdmissionPlugin {
                     accepted ? "InitialNamesAccepted" : "NotAccepted",
                     accepted ? "the initial names have been accepted" : "not all names are accepted");
         }
-        ApiApproval approval = ApiApproval.of(definition);
-        if (approval.state() != ApiApproval.State.NOT_NEEDED) {
+        ApiApprovalAnnotation approval = ApiApprovalAnnotation.of(definition);
+        if (approval.state() != ApiApprovalAnnotation.State.NOT_NEEDED) {
             condition(
                     status,
                     "KubernetesAPIApprovalPolicyConformant",
-                    approval.state() == ApiApproval.State.APPROVED,
+                    approval.state() == ApiApprovalAnnotation.State.APPROVED,
                     approval.reason(),
                     approval.message());
         }
@@ -73,7 +73,7 @@ public final class CrdNamingAdmission implements AdmissionPlugin {
     }
 
     private static void storedVersion(ObjectNode status, String stored) {
-        ArrayNode versions = JsonTree.list(status, "storedVersions");
+        ArrayNode versions = JsonTreeAccessors.list(status, "storedVersions");
         for (JsonNode version : versions) {
             if (version.asString("").equals(stored)) {
                 return;
@@ -86,7 +86,7 @@ public final class CrdNamingAdmission implements AdmissionPlugin {
 
     /** The names that other kinds of the group have: built-in ones, and those that other definitions were given. */
     private AcceptedNames.UsedNames others(ObjectNode definition) {
-        String group = JsonTree.text(definition, "spec", "group");
+        String group = JsonTreeAccessors.text(definition, "spec", "group");
         AcceptedNames.UsedNames taken = new AcceptedNames.UsedNames();
         for (ResourceType type : builtin.all()) {
             if (type.group().equals(group)) {
@@ -98,12 +98,12 @@ public final class CrdNamingAdmission implements AdmissionPlugin {
             }
         }
         String suffix = "." + group;
-        String name = JsonTree.text(definition, "metadata", "name");
+        String name = JsonTreeAccessors.text(definition, "metadata", "name");
         for (StoredObject other :
                 store.list(CustomResourceDefinitionKind.RESOURCE, "").objects()) {
             if (other.key().name().endsWith(suffix) && !other.key().name().equals(name)) {
                 JsonNode stored = Json.parse(other.json());
-                if (JsonTree.text(stored, "spec", "group").equals(group)) {
+                if (JsonTreeAccessors.text(stored, "spec", "group").equals(group)) {
                     taken.add(stored.path("status").path("acceptedNames"));
                 }
             }

@@ -2,7 +2,7 @@ package org.nakhoda.apiserver.admission;
 
 import java.util.List;
 import java.util.Optional;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.db.store.ClusterStore;
@@ -16,7 +16,7 @@ record DefaultClassLookup(GroupResource resource, List<String> annotations) {
         String created = "";
         for (StoredObject stored : store.list(resource, "").objects()) {
             JsonNode metadata = Json.parse(stored.json()).path("metadata");
-            String timestamp = JsonTree.text(metadata, "creationTimestamp");
+            String timestamp = JsonTreeAccessors.text(metadata, "creationTimestamp");
             if (isDefault(metadata.path("annotations")) && (newest.isEmpty() || timestamp.compareTo(created) > 0)) {
                 newest = stored.key().name();
                 created = timestamp;
@@ -26,7 +26,7 @@ record DefaultClassLookup(GroupResource resource, List<String> annotations) {
     }
 
     private boolean isDefault(JsonNode present) {
-        return annotations.stream()
-                .anyMatch(annotation -> JsonTree.text(present, annotation).equals("true"));
+        return annotations.stream().anyMatch(annotation -> JsonTreeAccessors.text(present, annotation)
+                .equals("true"));
     }
 }

@@ -1,7 +1,7 @@
 package org.nakhoda.apiserver.admission;
 
 import java.util.List;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.db.store.ClusterStore;
 import tools.jackson.databind.node.ObjectNode;
@@ -34,10 +34,10 @@ public final class DefaultStorageClass implements AdmissionPlugin {
 
     @Override
     public void mutate(AdmissionRequest request) {
-        ObjectNode spec = JsonTree.child(request.object(), "spec");
+        ObjectNode spec = JsonTreeAccessors.child(request.object(), "spec");
         boolean annotated =
                 request.object().path("metadata").path("annotations").has("volume.beta.kubernetes.io/storage-class");
-        if (JsonTree.absent(spec, CLASS) && !annotated) {
+        if (JsonTreeAccessors.absent(spec, CLASS) && !annotated) {
             DEFAULT.name(store).ifPresent(name -> spec.put(CLASS, name));
         }
     }

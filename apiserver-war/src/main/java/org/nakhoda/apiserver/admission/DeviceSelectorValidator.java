@@ -2,7 +2,7 @@ package org.nakhoda.apiserver.admission;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.cel.DeviceCelEnvironment;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.validation.FieldErrors;
@@ -38,8 +38,8 @@ public final class DeviceSelectorValidator implements AdmissionPlugin {
         FieldErrors errors = new FieldErrors();
         for (Place place : places(request.type().kind(), spec)) {
             int index = 0;
-            for (ObjectNode selector : JsonTree.objects(place.selectors())) {
-                String expression = JsonTree.text(selector, "cel", "expression");
+            for (ObjectNode selector : JsonTreeAccessors.objects(place.selectors())) {
+                String expression = JsonTreeAccessors.text(selector, "cel", "expression");
                 FieldPath at = place.path().index(index++).child("cel", "expression");
                 DeviceCelEnvironment.fault(expression).ifPresent(fault -> errors.invalid(at, expression, fault));
             }
@@ -61,11 +61,11 @@ public final class DeviceSelectorValidator implements AdmissionPlugin {
     private static List<Place> ofClaim(JsonNode spec, FieldPath path) {
         List<Place> places = new ArrayList<>();
         int index = 0;
-        for (ObjectNode request : JsonTree.objects(spec.path("devices"), "requests")) {
+        for (ObjectNode request : JsonTreeAccessors.objects(spec.path("devices"), "requests")) {
             FieldPath at = path.child("devices", "requests").index(index++);
             places.add(new Place(request.path("exactly").path("selectors"), at.child("exactly", "selectors")));
             int alternative = 0;
-            for (ObjectNode one : JsonTree.objects(request, "firstAvailable")) {
+            for (ObjectNode one : JsonTreeAccessors.objects(request, "firstAvailable")) {
                 FieldPath inner = at.child("firstAvailable").index(alternative++);
                 places.add(new Place(one.path("selectors"), inner.child("selectors")));
             }

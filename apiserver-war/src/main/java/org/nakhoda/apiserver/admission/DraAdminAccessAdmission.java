@@ -1,7 +1,7 @@
 package org.nakhoda.apiserver.admission;
 
 import java.util.List;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
@@ -58,8 +58,8 @@ public final class DraAdminAccessAdmission implements AdmissionPlugin {
         JsonNode spec = object.path("spec");
         int index = 0;
         for (ObjectNode one :
-                JsonTree.objects((spec.has("spec") ? spec.path("spec") : spec).path("devices"), "requests")) {
-            if (JsonTree.flag(one.path("exactly"), "adminAccess")) {
+                JsonTreeAccessors.objects((spec.has("spec") ? spec.path("spec") : spec).path("devices"), "requests")) {
+            if (JsonTreeAccessors.flag(one.path("exactly"), "adminAccess")) {
                 return REQUESTS.index(index).child("adminAccess");
             }
             index++;
@@ -74,8 +74,8 @@ public final class DraAdminAccessAdmission implements AdmissionPlugin {
         }
         int index = 0;
         JsonNode devices = request.object().path("status").path("allocation").path("devices");
-        for (ObjectNode one : JsonTree.objects(devices, "results")) {
-            if (JsonTree.flag(one, "adminAccess")) {
+        for (ObjectNode one : JsonTreeAccessors.objects(devices, "results")) {
+            if (JsonTreeAccessors.flag(one, "adminAccess")) {
                 return RESULTS.index(index).child("adminAccess");
             }
             index++;
@@ -86,7 +86,7 @@ public final class DraAdminAccessAdmission implements AdmissionPlugin {
     private boolean isMarked(String namespace) {
         return store.get(new ResourceKey(GroupResource.core("namespaces"), "", namespace))
                 .map(object -> Json.parse(object.json()).path("metadata").path("labels"))
-                .filter(labels -> JsonTree.text(labels, LABEL).equals("true"))
+                .filter(labels -> JsonTreeAccessors.text(labels, LABEL).equals("true"))
                 .isPresent();
     }
 }

@@ -1,7 +1,7 @@
 package org.nakhoda.apiserver.admission;
 
 import org.nakhoda.api.meta.GroupResource;
-import org.nakhoda.api.pod.TerminatedContainers;
+import org.nakhoda.api.pod.TerminatedContainerStatusRule;
 import org.nakhoda.apiserver.security.authz.NodeIdentity;
 import tools.jackson.databind.node.ArrayNode;
 
@@ -29,7 +29,8 @@ public final class KeepTerminatedContainers implements AdmissionPlugin {
 
     @Override
     public void mutate(AdmissionRequest request) {
-        for (TerminatedContainers.Reversal reversal : TerminatedContainers.reversals(request.object(), request.old())) {
+        for (TerminatedContainerStatusRule.Reversal reversal :
+                TerminatedContainerStatusRule.reversals(request.object(), request.old())) {
             ArrayNode statuses = (ArrayNode) request.object().path("status").path(reversal.list());
             statuses.set(reversal.index(), reversal.terminated().deepCopy());
         }

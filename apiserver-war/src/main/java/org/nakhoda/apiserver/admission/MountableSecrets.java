@@ -4,7 +4,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -21,26 +21,26 @@ final class MountableSecrets {
     private final Set<String> pullSecrets;
 
     private MountableSecrets(JsonNode account) {
-        this.account = JsonTree.text(account, "metadata", "name");
+        this.account = JsonTreeAccessors.text(account, "metadata", "name");
         this.secrets = names(account.path("secrets"));
         this.pullSecrets = names(account.path("imagePullSecrets"));
     }
 
     static Optional<MountableSecrets> enforcedFor(JsonNode account) {
-        String value = JsonTree.text(account.path("metadata").path("annotations"), ANNOTATION);
+        String value = JsonTreeAccessors.text(account.path("metadata").path("annotations"), ANNOTATION);
         return TRUE.contains(value) ? Optional.of(new MountableSecrets(account)) : Optional.empty();
     }
 
     private static Set<String> names(JsonNode references) {
         Set<String> names = new HashSet<>();
-        references.forEach(reference -> names.add(JsonTree.text(reference, "name")));
+        references.forEach(reference -> names.add(JsonTreeAccessors.text(reference, "name")));
         return names;
     }
 
     /** @return why not, or null */
     String refusal(JsonNode spec) {
         for (JsonNode volume : spec.path("volumes")) {
-            String secret = JsonTree.text(volume.path("secret"), "secretName");
+            String secret = JsonTreeAccessors.text(volume.path("secret"), "secretName");
             if (volume.path("secret").isObject() && !secrets.contains(secret)) {
                 return "volume with " + refused(secret);
             }
@@ -53,7 +53,7 @@ final class MountableSecrets {
         }
         int index = 0;
         for (JsonNode reference : spec.path("imagePullSecrets")) {
-            String secret = JsonTree.text(reference, "name");
+            String secret = JsonTreeAccessors.text(reference, "name");
             if (!pullSecrets.contains(secret)) {
                 return "imagePullSecrets[" + index + "].name=\"" + secret + "\" is not allowed because service account "
                         + account + " does not reference that imagePullSecret";
@@ -68,19 +68,19 @@ final class MountableSecrets {
     }
 
     private String refusal(JsonNode containers, String kind) {
-        for (ObjectNode container : JsonTree.objects(containers)) {
-            String who = kind + JsonTree.text(container, "name");
+        for (ObjectNode container : JsonTreeAccessors.objects(containers)) {
+            String who = kind + JsonTreeAccessors.text(container, "name");
             for (JsonNode variable : container.path("env")) {
                 JsonNode reference = variable.path("valueFrom").path("secretKeyRef");
-                if (reference.isObject() && !secrets.contains(JsonTree.text(reference, "name"))) {
-                    return who + " with envVar " + JsonTree.text(variable, "name") + " referencing "
-                            + refused(JsonTree.text(reference, "name"));
+                if (reference.isObject() && !secrets.contains(JsonTreeAccessors.text(reference, "name"))) {
+                    return who + " with envVar " + JsonTreeAccessors.text(variable, "name") + " referencing "
+                            + refused(JsonTreeAccessors.text(reference, "name"));
                 }
             }
             for (JsonNode source : container.path("envFrom")) {
                 JsonNode reference = source.path("secretRef");
-                if (reference.isObject() && !secrets.contains(JsonTree.text(reference, "name"))) {
-                    return who + " with envFrom referencing " + refused(JsonTree.text(reference, "name"));
+                if (reference.isObject() && !secrets.contains(JsonTreeAccessors.text(reference, "name"))) {
+                    return who + " with envFrom referencing " + refused(JsonTreeAccessors.text(reference, "name"));
                 }
             }
         }

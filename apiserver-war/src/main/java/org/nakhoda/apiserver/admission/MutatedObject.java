@@ -5,7 +5,7 @@ import java.util.List;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.catalogue.Strategy;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.api.schema.SchemaConformance;
+import org.nakhoda.api.schema.SchemaConformanceResult;
 import org.nakhoda.apiserver.admission.AdmissionPlugin.AdmissionRequest;
 import org.nakhoda.apiserver.admission.AdmissionPlugin.Operation;
 import tools.jackson.databind.JsonNode;
@@ -47,8 +47,8 @@ public final class MutatedObject {
         ObjectNode result = changed;
         if (request.wholeObject()) {
             result = AdmissionAttributes.converted(changed, seen, request.type());
-            SchemaConformance conformance =
-                    SchemaConformance.check(request.type().schema(), result);
+            SchemaConformanceResult conformance =
+                    SchemaConformanceResult.check(request.type().schema(), result);
             if (!conformance.readable()) {
                 throw new FaultyException(conformance.faultsMessage());
             }

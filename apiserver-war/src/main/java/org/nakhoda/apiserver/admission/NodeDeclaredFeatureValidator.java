@@ -2,7 +2,7 @@ package org.nakhoda.apiserver.admission;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
@@ -38,7 +38,7 @@ public final class NodeDeclaredFeatureValidator implements AdmissionPlugin {
 
     @Override
     public void validate(AdmissionRequest request) {
-        String name = JsonTree.text(request.object(), "spec", "nodeName");
+        String name = JsonTreeAccessors.text(request.object(), "spec", "nodeName");
         List<String> missing =
                 required(request.object().path("spec"), request.old().path("spec"));
         if (name.isEmpty() || missing.isEmpty()) {
@@ -66,7 +66,7 @@ public final class NodeDeclaredFeatureValidator implements AdmissionPlugin {
         }
         for (int i = 0; i < old.path("initContainers").size(); i++) {
             JsonNode before = old.path("initContainers").get(i);
-            if (!JsonTree.text(before, "restartPolicy").equals("Always")
+            if (!JsonTreeAccessors.text(before, "restartPolicy").equals("Always")
                     && !ValueValidation.same(
                             before.path("resources"),
                             spec.path("initContainers").path(i).path("resources"))) {

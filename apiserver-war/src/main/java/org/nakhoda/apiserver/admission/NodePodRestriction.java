@@ -2,7 +2,7 @@ package org.nakhoda.apiserver.admission;
 
 import java.util.Set;
 import java.util.stream.Stream;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.core.PodReferences;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
@@ -84,7 +84,7 @@ final class NodePodRestriction {
     }
 
     private static boolean runs(JsonNode pod, String node) {
-        return JsonTree.text(pod, "spec", "nodeName").equals(node);
+        return JsonTreeAccessors.text(pod, "spec", "nodeName").equals(node);
     }
 
     private static String status(AdmissionRequest request, String node, String quoted) {
@@ -108,7 +108,7 @@ final class NodePodRestriction {
 
     /** What is empty may as well be absent. */
     static boolean same(JsonNode one, JsonNode other) {
-        return one.equals(other) || JsonTree.isEmpty(one) && JsonTree.isEmpty(other);
+        return one.equals(other) || JsonTreeAccessors.isEmpty(one) && JsonTreeAccessors.isEmpty(other);
     }
 
     private String mirror(JsonNode pod, String node, String quoted) {
@@ -127,28 +127,28 @@ final class NodePodRestriction {
             return quoted + "can only create pods with a single owner reference set to itself";
         }
         JsonNode owner = owners.path(0);
-        if (!JsonTree.text(owner, "apiVersion").equals("v1")
-                || !JsonTree.text(owner, "kind").equals("Node")
-                || !JsonTree.text(owner, "name").equals(node)) {
+        if (!JsonTreeAccessors.text(owner, "apiVersion").equals("v1")
+                || !JsonTreeAccessors.text(owner, "kind").equals("Node")
+                || !JsonTreeAccessors.text(owner, "name").equals(node)) {
             return quoted + "can only create pods with an owner reference set to itself";
         }
-        if (!JsonTree.flag(owner, "controller")) {
+        if (!JsonTreeAccessors.flag(owner, "controller")) {
             return quoted + "can only create pods with a controller owner reference set to itself";
         }
-        if (JsonTree.flag(owner, "blockOwnerDeletion")) {
+        if (JsonTreeAccessors.flag(owner, "blockOwnerDeletion")) {
             return quoted + "must not set blockOwnerDeletion on an owner reference";
         }
         GroupResource nodes = GroupResource.core("nodes");
         String uid = store.get(new ResourceKey(nodes, "", node))
                 .map(StoredObject::uid)
                 .orElseThrow(() -> ApiException.notFound(nodes, node));
-        String stated = JsonTree.text(owner, "uid");
+        String stated = JsonTreeAccessors.text(owner, "uid");
         return stated.equals(uid) ? null : "node " + node + " UID mismatch: expected " + stated + " got " + uid;
     }
 
     private static String referring(JsonNode pod, String prefix) {
         PodReferences references = PodReferences.of(pod);
-        if (!JsonTree.text(pod, "spec", "serviceAccountName").isEmpty()) {
+        if (!JsonTreeAccessors.text(pod, "spec", "serviceAccountName").isEmpty()) {
             return prefix + "a service account";
         }
         if (!references.secrets().isEmpty()) {
@@ -161,7 +161,7 @@ final class NodePodRestriction {
             return prefix + "persistentvolumeclaims";
         }
         if (!references.resourceClaims().isEmpty()
-                || !JsonTree.isEmpty(pod.path("spec").path("resourceClaims"))) {
+                || !JsonTreeAccessors.isEmpty(pod.path("spec").path("resourceClaims"))) {
             return prefix + "resourceclaims";
         }
         return pod.path("spec")

@@ -4,7 +4,7 @@ import java.security.cert.CertificateParsingException;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.validation.NodeOwnedLabels;
@@ -142,7 +142,7 @@ public final class NodeRestriction implements AdmissionPlugin {
     private static String ofSlice(AdmissionRequest request, String node) {
         boolean deleted = request.operation() == Operation.DELETE;
         JsonNode slice = deleted ? request.old() : request.object();
-        if (JsonTree.text(slice, "spec", "nodeName").equals(node)) {
+        if (JsonTreeAccessors.text(slice, "spec", "nodeName").equals(node)) {
             return null;
         }
         return "can only " + (deleted ? "delete" : request.operation() == Operation.CREATE ? "create" : "update")
@@ -177,12 +177,12 @@ public final class NodeRestriction implements AdmissionPlugin {
             return null;
         }
         JsonNode spec = request.object().path("spec");
-        if (!NODE_SIGNERS.contains(JsonTree.text(spec, "signerName"))) {
+        if (!NODE_SIGNERS.contains(JsonTreeAccessors.text(spec, "signerName"))) {
             return null;
         }
         String own = request.user().name();
         try {
-            String wanted = CertificateRequest.parse(JsonTree.text(spec, "request"))
+            String wanted = CertificateRequest.parse(JsonTreeAccessors.text(spec, "request"))
                     .subject()
                     .commonName();
             return wanted.equals(own) ? null : "can only create a node CSR with CN=" + own;
@@ -193,7 +193,7 @@ public final class NodeRestriction implements AdmissionPlugin {
 
     private static String nameOf(AdmissionRequest request) {
         return request.name().isEmpty() && request.object() != null
-                ? JsonTree.text(request.object(), "metadata", "name")
+                ? JsonTreeAccessors.text(request.object(), "metadata", "name")
                 : request.name();
     }
 

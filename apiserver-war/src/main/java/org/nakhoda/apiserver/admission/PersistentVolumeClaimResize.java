@@ -1,6 +1,6 @@
 package org.nakhoda.apiserver.admission;
 
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
@@ -53,12 +53,12 @@ public final class PersistentVolumeClaimResize implements AdmissionPlugin {
     }
 
     private boolean expandable(JsonNode claim) {
-        String annotated =
-                JsonTree.text(claim.path("metadata").path("annotations"), "volume.beta.kubernetes.io/storage-class");
-        String name = annotated.isEmpty() ? JsonTree.text(claim, "spec", "storageClassName") : annotated;
+        String annotated = JsonTreeAccessors.text(
+                claim.path("metadata").path("annotations"), "volume.beta.kubernetes.io/storage-class");
+        String name = annotated.isEmpty() ? JsonTreeAccessors.text(claim, "spec", "storageClassName") : annotated;
         return !name.isEmpty()
                 && store.get(new ResourceKey(CLASSES, "", name))
-                        .filter(found -> JsonTree.flag(Json.parse(found.json()), "allowVolumeExpansion"))
+                        .filter(found -> JsonTreeAccessors.flag(Json.parse(found.json()), "allowVolumeExpansion"))
                         .isPresent();
     }
 }

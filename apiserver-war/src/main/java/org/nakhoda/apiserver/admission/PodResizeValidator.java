@@ -3,11 +3,11 @@ package org.nakhoda.apiserver.admission;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
-import org.nakhoda.api.pod.PodResources;
+import org.nakhoda.api.pod.EffectivePodResources;
 import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.api.quantity.ResourceList;
 import org.nakhoda.api.status.ApiException;
@@ -41,7 +41,7 @@ public final class PodResizeValidator implements AdmissionPlugin {
 
     @Override
     public void validate(AdmissionRequest request) {
-        String name = JsonTree.text(request.object(), "spec", "nodeName");
+        String name = JsonTreeAccessors.text(request.object(), "spec", "nodeName");
         if (name.isEmpty() || request.object().path("spec").equals(request.old().path("spec"))) {
             return;
         }
@@ -54,7 +54,7 @@ public final class PodResizeValidator implements AdmissionPlugin {
     }
 
     private static String refusal(JsonNode pod, StoredObject node) {
-        ResourceList requests = PodResources.of(pod).requests();
+        ResourceList requests = EffectivePodResources.of(pod).requests();
         ResourceList allocatable =
                 ResourceList.of(Json.parse(node.json()).path("status").path("allocatable"));
         List<String> missing = new ArrayList<>();

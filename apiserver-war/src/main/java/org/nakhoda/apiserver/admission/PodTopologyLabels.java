@@ -2,7 +2,7 @@ package org.nakhoda.apiserver.admission;
 
 import java.util.List;
 import java.util.Map;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.db.store.ClusterStore;
@@ -38,8 +38,8 @@ public final class PodTopologyLabels implements AdmissionPlugin {
     @Override
     public void mutate(AdmissionRequest request) {
         String node = binds(request)
-                ? JsonTree.text(request.object(), "target", "name")
-                : JsonTree.text(request.object(), "spec", "nodeName");
+                ? JsonTreeAccessors.text(request.object(), "target", "name")
+                : JsonTreeAccessors.text(request.object(), "spec", "nodeName");
         if (node.isEmpty() || mirror(request.object())) {
             return;
         }
@@ -48,7 +48,7 @@ public final class PodTopologyLabels implements AdmissionPlugin {
                 .orElse(Map.of());
         for (String label : LABELS) {
             if (labels.containsKey(label)) {
-                JsonTree.child(JsonTree.child(request.object(), "metadata"), "labels")
+                JsonTreeAccessors.child(JsonTreeAccessors.child(request.object(), "metadata"), "labels")
                         .put(label, labels.get(label));
             }
         }

@@ -1,7 +1,7 @@
 package org.nakhoda.apiserver.admission;
 
 import java.util.List;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.status.ApiException;
@@ -61,7 +61,7 @@ public final class RbacEscalationCheck implements AdmissionPlugin {
 
     private static ObjectNode checkedFields(ObjectNode object) {
         ObjectNode copy = object.deepCopy();
-        JsonTree.child(copy, "metadata")
+        JsonTreeAccessors.child(copy, "metadata")
                 .remove(List.of("finalizers", "managedFields", "ownerReferences", "resourceVersion"));
         return copy;
     }

@@ -4,7 +4,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.validation.FieldErrors;
@@ -97,10 +97,10 @@ public final class ResourceClaimStatusAuthorization implements AdmissionPlugin {
         Set<String> drivers = new TreeSet<>();
         for (JsonNode device : devices) {
             if (!removed.remove(device)) {
-                drivers.add(JsonTree.text(device, "driver"));
+                drivers.add(JsonTreeAccessors.text(device, "driver"));
             }
         }
-        removed.forEach(device -> drivers.add(JsonTree.text(device, "driver")));
+        removed.forEach(device -> drivers.add(JsonTreeAccessors.text(device, "driver")));
         return drivers;
     }
 
@@ -113,8 +113,8 @@ public final class ResourceClaimStatusAuthorization implements AdmissionPlugin {
                 && terms.size() == 1
                 && terms.path(0).path("matchExpressions").isEmpty()
                 && fields.size() == 1
-                && JsonTree.text(field, "key").equals("metadata.name")
-                && JsonTree.text(field, "operator").equals("In")
+                && JsonTreeAccessors.text(field, "key").equals("metadata.name")
+                && JsonTreeAccessors.text(field, "operator").equals("In")
                 && field.path("values").size() == 1
                 && List.of(field.path("values").path(0).asString(""))
                         .equals(user.extra().get(NODE_NAME));

@@ -1,7 +1,7 @@
 package org.nakhoda.apiserver.admission;
 
 import java.util.Map;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
@@ -42,8 +42,8 @@ public final class RuntimeClassAdmission implements AdmissionPlugin {
 
     @Override
     public void mutate(AdmissionRequest request) {
-        ObjectNode spec = JsonTree.child(request.object(), "spec");
-        if (JsonTree.text(spec, "runtimeClassName").isEmpty()) {
+        ObjectNode spec = JsonTreeAccessors.child(request.object(), "spec");
+        if (JsonTreeAccessors.text(spec, "runtimeClassName").isEmpty()) {
             return;
         }
         JsonNode runtimeClass = runtimeClass(request);
@@ -61,7 +61,7 @@ public final class RuntimeClassAdmission implements AdmissionPlugin {
 
     private static void schedule(AdmissionRequest request, ObjectNode spec, JsonNode scheduling) {
         for (Map.Entry<String, JsonNode> label : scheduling.path("nodeSelector").properties()) {
-            ObjectNode selector = JsonTree.child(spec, "nodeSelector");
+            ObjectNode selector = JsonTreeAccessors.child(spec, "nodeSelector");
             JsonNode own = selector.get(label.getKey());
             if (own != null && !own.equals(label.getValue())) {
                 throw ApiException.forbidden(
@@ -74,7 +74,7 @@ public final class RuntimeClassAdmission implements AdmissionPlugin {
             selector.set(label.getKey(), label.getValue());
         }
         for (JsonNode toleration : scheduling.path("tolerations")) {
-            ArrayNode tolerations = JsonTree.list(spec, "tolerations");
+            ArrayNode tolerations = JsonTreeAccessors.list(spec, "tolerations");
             boolean present = false;
             for (JsonNode own : tolerations) {
                 present |= own.equals(toleration);
@@ -88,7 +88,7 @@ public final class RuntimeClassAdmission implements AdmissionPlugin {
     @Override
     public void validate(AdmissionRequest request) {
         JsonNode spec = request.object().path("spec");
-        boolean named = !JsonTree.text(spec, "runtimeClassName").isEmpty();
+        boolean named = !JsonTreeAccessors.text(spec, "runtimeClassName").isEmpty();
         ResourceList defined =
                 named ? ResourceList.of(runtimeClass(request).path(OVERHEAD).path("podFixed")) : ResourceList.EMPTY;
         if (!defined.isEmpty() && !defined.equals(ResourceList.of(spec.path(OVERHEAD)))) {
@@ -100,7 +100,7 @@ public final class RuntimeClassAdmission implements AdmissionPlugin {
     }
 
     private JsonNode runtimeClass(AdmissionRequest request) {
-        String name = JsonTree.text(request.object(), "spec", "runtimeClassName");
+        String name = JsonTreeAccessors.text(request.object(), "spec", "runtimeClassName");
         return store.get(new ResourceKey(CLASSES, "", name))
                 .map(found -> Json.parse(found.json()))
                 .orElseThrow(() -> rejected(request, "RuntimeClass \"" + name + "\" not found"));

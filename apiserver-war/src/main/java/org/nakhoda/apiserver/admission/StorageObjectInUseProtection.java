@@ -1,7 +1,7 @@
 package org.nakhoda.apiserver.admission;
 
 import java.util.Map;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.meta.GroupResource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -31,7 +31,8 @@ public final class StorageObjectInUseProtection implements AdmissionPlugin {
     @Override
     public void mutate(AdmissionRequest request) {
         String finalizer = FINALIZERS.get(request.type().resource());
-        ArrayNode finalizers = JsonTree.list(JsonTree.child(request.object(), "metadata"), "finalizers");
+        ArrayNode finalizers =
+                JsonTreeAccessors.list(JsonTreeAccessors.child(request.object(), "metadata"), "finalizers");
         for (JsonNode present : finalizers) {
             if (present.asString("").equals(finalizer)) {
                 return;

@@ -3,8 +3,8 @@ package org.nakhoda.apiserver.bootstrap;
 import java.util.List;
 import java.util.Optional;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.api.networking.DnsEndpoints;
-import org.nakhoda.api.networking.DnsPolicyMode;
+import org.nakhoda.api.networking.DnsNetworkPolicyMode;
+import org.nakhoda.api.networking.KubeDnsEndpointSlice;
 import org.nakhoda.apiserver.security.authn.FrontProxyHeaders;
 import org.nakhoda.config.settings.Settings;
 import org.nakhoda.config.settings.SharedSettings;
@@ -19,10 +19,11 @@ final class DefaultObjects {
     private DefaultObjects() {}
 
     /** @param dnsPolicy empty to leave the cluster's choice as it is */
-    static List<ObjectNode> namespaces(Optional<DnsPolicyMode> dnsPolicy) {
+    static List<ObjectNode> namespaces(Optional<DnsNetworkPolicyMode> dnsPolicy) {
         ObjectNode system = object("v1", "Namespace", "", SYSTEM);
-        dnsPolicy.ifPresent(mode ->
-                system.withObject("/metadata").putObject("annotations").put(DnsPolicyMode.ANNOTATION, mode.text()));
+        dnsPolicy.ifPresent(mode -> system.withObject("/metadata")
+                .putObject("annotations")
+                .put(DnsNetworkPolicyMode.ANNOTATION, mode.text()));
         return List.of(
                 object("v1", "Namespace", "", "default"),
                 system,
@@ -83,11 +84,13 @@ final class DefaultObjects {
         return List.of(api, dns);
     }
 
-    /** See {@link DnsEndpoints}. */
+    /** See {@link KubeDnsEndpointSlice}. */
     static ObjectNode dnsEndpoints(Settings settings) {
-        ObjectNode slice = object("discovery.k8s.io/v1", "EndpointSlice", SYSTEM, DnsEndpoints.NAME)
+        ObjectNode slice = object("discovery.k8s.io/v1", "EndpointSlice", SYSTEM, KubeDnsEndpointSlice.NAME)
                 .put("addressType", "IPv4");
-        labels(slice).put("kubernetes.io/service-name", "kube-dns").put(DnsEndpoints.MANAGED_BY, DnsEndpoints.MANAGER);
+        labels(slice)
+                .put("kubernetes.io/service-name", "kube-dns")
+                .put(KubeDnsEndpointSlice.MANAGED_BY, KubeDnsEndpointSlice.MANAGER);
         ObjectNode endpoint = slice.putArray("endpoints").addObject();
         endpoint.putArray("addresses").add(settings.dnsServiceAddress());
         endpoint.putObject("conditions").put("ready", true);

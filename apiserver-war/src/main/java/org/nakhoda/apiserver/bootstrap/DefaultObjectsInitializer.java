@@ -13,7 +13,7 @@ import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
-import org.nakhoda.api.networking.DnsPolicyMode;
+import org.nakhoda.api.networking.DnsNetworkPolicyMode;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.security.authn.Authenticator.Credentials;
@@ -91,10 +91,12 @@ public final class DefaultObjectsInitializer {
     }
 
     /** A new cluster enforces. An existing one may have policies that rely on the exemption, so only the setting changes it. */
-    private Optional<DnsPolicyMode> dnsPolicy() {
-        boolean exists = store.get(new ResourceKey(GroupResource.core("namespaces"), "", DnsPolicyMode.NAMESPACE))
+    private Optional<DnsNetworkPolicyMode> dnsPolicy() {
+        boolean exists = store.get(
+                        new ResourceKey(GroupResource.core("namespaces"), "", DnsNetworkPolicyMode.NAMESPACE))
                 .isPresent();
-        return settings.dnsEgressPolicy().or(() -> exists ? Optional.empty() : Optional.of(DnsPolicyMode.ENFORCE));
+        return settings.dnsEgressPolicy()
+                .or(() -> exists ? Optional.empty() : Optional.of(DnsNetworkPolicyMode.ENFORCE));
     }
 
     /** Whether nothing was made yet. What is made only then may be deleted or changed by administrators for good. */

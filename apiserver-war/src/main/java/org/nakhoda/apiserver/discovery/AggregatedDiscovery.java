@@ -3,7 +3,7 @@ package org.nakhoda.apiserver.discovery;
 import java.util.Map;
 import java.util.function.Predicate;
 import org.nakhoda.api.catalogue.ResourceType;
-import org.nakhoda.api.catalogue.Subresource;
+import org.nakhoda.api.catalogue.SubresourceDiscoveryInfo;
 import org.nakhoda.api.json.Json;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -64,7 +64,7 @@ final class AggregatedDiscovery {
         if (!type.subresources().isEmpty()) {
             ArrayNode list = node.putArray("subresources");
             for (String name : type.subresources().stream().sorted().toList()) {
-                Subresource sub = Subresource.of(type, name);
+                SubresourceDiscoveryInfo sub = SubresourceDiscoveryInfo.of(type, name);
                 ObjectNode described = list.addObject().put("subresource", name);
                 kind(described, sub.group(), sub.version(), sub.kind());
                 DiscoveryDocuments.texts(described, "verbs", sub.verbs());

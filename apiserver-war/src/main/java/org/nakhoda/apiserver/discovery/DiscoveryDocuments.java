@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.nakhoda.api.catalogue.Catalogue;
 import org.nakhoda.api.catalogue.ResourceExposure;
 import org.nakhoda.api.catalogue.ResourceType;
-import org.nakhoda.api.catalogue.Subresource;
+import org.nakhoda.api.catalogue.SubresourceDiscoveryInfo;
 import org.nakhoda.api.json.Json;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -74,7 +74,7 @@ final class DiscoveryDocuments {
             resource(list.addObject(), type, catalogue.storage(type.storageResource()));
             type.subresources().stream()
                     .sorted()
-                    .forEach(name -> subresource(list.addObject(), type, Subresource.of(type, name)));
+                    .forEach(name -> subresource(list.addObject(), type, SubresourceDiscoveryInfo.of(type, name)));
         }
         return root;
     }
@@ -107,7 +107,7 @@ final class DiscoveryDocuments {
         }
     }
 
-    private static void subresource(ObjectNode node, ResourceType parent, Subresource sub) {
+    private static void subresource(ObjectNode node, ResourceType parent, SubresourceDiscoveryInfo sub) {
         node.put("name", parent.resource().resource() + "/" + sub.name())
                 .put("singularName", "")
                 .put("namespaced", parent.namespaced());

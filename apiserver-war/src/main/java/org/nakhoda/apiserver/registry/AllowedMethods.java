@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.nakhoda.api.catalogue.ResourceType;
-import org.nakhoda.api.catalogue.Subresource;
+import org.nakhoda.api.catalogue.SubresourceDiscoveryInfo;
 import org.nakhoda.apiserver.request.RequestInfo;
 
 /** Kubernetes' verbs as HTTP methods, for the Allow header of a 405 (RFC 9110, section 15.5.6). */
@@ -27,7 +27,7 @@ final class AllowedMethods {
     private static Collection<String> verbs(ResourceType type, RequestInfo target) {
         if (!target.subresource().isEmpty()) {
             return type.subresources().contains(target.subresource())
-                    ? Subresource.of(type, target.subresource()).verbs()
+                    ? SubresourceDiscoveryInfo.of(type, target.subresource()).verbs()
                     : List.of();
         }
         boolean collection = target.name().isEmpty();

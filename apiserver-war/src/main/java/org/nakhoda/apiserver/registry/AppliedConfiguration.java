@@ -5,7 +5,7 @@ import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.json.Yaml;
 import org.nakhoda.api.json.YamlException;
-import org.nakhoda.api.schema.SchemaConformance;
+import org.nakhoda.api.schema.SchemaConformanceResult;
 import org.nakhoda.api.status.ApiException;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -30,7 +30,7 @@ final class AppliedConfiguration {
     static ObjectNode read(RequestContext call, ResourceType type) {
         ObjectNode configuration = tree(call);
         typed(configuration, type);
-        SchemaConformance conformance = SchemaConformance.checkApplied(type.schema(), configuration);
+        SchemaConformanceResult conformance = SchemaConformanceResult.checkApplied(type.schema(), configuration);
         if (!conformance.readable()) {
             throw untyped(call, conformance.faultsMessage());
         }

@@ -4,7 +4,7 @@ import java.util.List;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.status.ApiException;
-import org.nakhoda.api.table.ListPosition;
+import org.nakhoda.api.table.TableListMetadata;
 import org.nakhoda.apiserver.registry.watch.RequestSelectors;
 import org.nakhoda.apiserver.request.ApiErrors;
 import org.nakhoda.apiserver.request.ApiRequest;
@@ -59,7 +59,7 @@ public final class ComponentStatusHandler implements SubresourceHandler {
                 .map(status -> encoded(call.type(), status))
                 .toList();
         Representation accepted = Representation.negotiate(call.request(), call.type());
-        return ObjectResponses.list(call, accepted, ListPosition.complete(store.revision()), statuses);
+        return ObjectResponses.list(call, accepted, TableListMetadata.complete(store.revision()), statuses);
     }
 
     private static byte[] encoded(ResourceType type, ObjectNode status) {

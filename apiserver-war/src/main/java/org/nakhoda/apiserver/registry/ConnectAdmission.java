@@ -2,7 +2,7 @@ package org.nakhoda.apiserver.registry;
 
 import java.util.List;
 import org.nakhoda.api.catalogue.ResourceType;
-import org.nakhoda.api.catalogue.Subresource;
+import org.nakhoda.api.catalogue.SubresourceDiscoveryInfo;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.admission.AdmissionPlugin;
@@ -36,7 +36,7 @@ public final class ConnectAdmission {
             // nodes/proxy too
             ForbiddenMessage.unlessAllowed(authorizer, target.withVerb("create").attributes(request.caller(), ""));
         }
-        Subresource subresource = Subresource.of(type, target.subresource());
+        SubresourceDiscoveryInfo subresource = SubresourceDiscoveryInfo.of(type, target.subresource());
         ObjectKind kind = new ObjectKind(subresource.group(), subresource.version(), subresource.kind());
         ObjectNode options = Json.object().put("kind", kind.kind()).put("apiVersion", kind.apiVersion());
         read(request, target, options);

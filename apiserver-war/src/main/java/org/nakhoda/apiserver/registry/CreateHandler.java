@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.function.Consumer;
 import org.nakhoda.api.catalogue.Strategy;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.api.schema.SchemaConformance;
+import org.nakhoda.api.schema.SchemaConformanceResult;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.admission.AdmissionPlugin.AdmissionRequest;
 import org.nakhoda.apiserver.admission.AdmissionPlugin.Operation;
@@ -112,7 +112,7 @@ final class CreateHandler {
         ManagedFieldsUpdater.created(call, object);
         strategy.prepareForCreate(object, now);
         if (call.type().mergesStrategically() && object.get("status") instanceof ObjectNode status) {
-            SchemaConformance.check(call.type().schema().properties().get("status"), status);
+            SchemaConformanceResult.check(call.type().schema().properties().get("status"), status);
         }
         AdmissionRequest admitted = AdmissionChain.request(Operation.CREATE, call, name, object, null);
         admission.mutate(admitted);

@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.Strategy;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
@@ -61,23 +61,24 @@ final class EphemeralContainersHandler extends PartialUpdateHandler {
         FieldPath path = FieldPath.of("spec").child(LIST);
         Set<String> targets = new HashSet<>();
         for (String list : List.of("containers", "initContainers")) {
-            JsonTree.objects(spec, list).forEach(container -> targets.add(JsonTree.text(container, "name")));
+            JsonTreeAccessors.objects(spec, list)
+                    .forEach(container -> targets.add(JsonTreeAccessors.text(container, "name")));
         }
         Map<String, ObjectNode> present = new HashMap<>();
         int index = 0;
-        for (ObjectNode container : JsonTree.objects(spec, LIST)) {
+        for (ObjectNode container : JsonTreeAccessors.objects(spec, LIST)) {
             FieldPath at = path.index(index++);
-            present.put(JsonTree.text(container, "name"), container);
+            present.put(JsonTreeAccessors.text(container, "name"), container);
             FORBIDDEN.stream()
-                    .filter(field -> !JsonTree.isEmpty(container.path(field)))
+                    .filter(field -> !JsonTreeAccessors.isEmpty(container.path(field)))
                     .forEach(field -> errors.forbidden(at.child(field), "cannot be set for an Ephemeral Container"));
-            String target = JsonTree.text(container, "targetContainerName");
+            String target = JsonTreeAccessors.text(container, "targetContainerName");
             if (!target.isEmpty() && !targets.contains(target)) {
                 errors.notFound(at.child("targetContainerName"), container.path("targetContainerName"));
             }
         }
-        for (ObjectNode container : JsonTree.objects(old, LIST)) {
-            String name = JsonTree.text(container, "name");
+        for (ObjectNode container : JsonTreeAccessors.objects(old, LIST)) {
+            String name = JsonTreeAccessors.text(container, "name");
             ObjectNode now = present.get(name);
             if (now == null) {
                 errors.forbidden(path, "existing ephemeral container \"" + name + "\" may not be removed");

@@ -3,7 +3,7 @@ package org.nakhoda.apiserver.registry;
 import java.time.Clock;
 import java.util.Optional;
 import org.nakhoda.api.catalogue.Catalogue;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
@@ -71,7 +71,7 @@ final class EvictionHandler {
         admission.ask(AdmissionChain.request(Operation.CREATE, call, ObjectKind.of(type), eviction, null));
         JsonNode sent = eviction.path("deleteOptions");
         ValidationErrors.check(type, name, errors -> {
-            if (JsonTree.flag(sent, IGNORE_READ_ERRORS)) {
+            if (JsonTreeAccessors.flag(sent, IGNORE_READ_ERRORS)) {
                 errors.invalid(
                         "deleteOptions." + IGNORE_READ_ERRORS,
                         sent.path(IGNORE_READ_ERRORS),
@@ -111,8 +111,8 @@ final class EvictionHandler {
     }
 
     private static ObjectNode condition(ObjectNode pod) {
-        for (ObjectNode condition : JsonTree.objects(pod.path("status"), "conditions")) {
-            if (JsonTree.text(condition, "type").equals(DISRUPTION)) {
+        for (ObjectNode condition : JsonTreeAccessors.objects(pod.path("status"), "conditions")) {
+            if (JsonTreeAccessors.text(condition, "type").equals(DISRUPTION)) {
                 return condition;
             }
         }
@@ -206,10 +206,10 @@ final class EvictionHandler {
     /** Why a budget allows nothing. Where nobody could count its pods, its numbers mean nothing. */
     private static String reason(ObjectNode status) {
         ObjectNode condition = allowance(status).orElseGet(Json::object);
-        String message = JsonTree.text(condition, "message");
-        boolean told = JsonTree.text(condition, "status").equals("False") && !message.isEmpty();
+        String message = JsonTreeAccessors.text(condition, "message");
+        boolean told = JsonTreeAccessors.text(condition, "status").equals("False") && !message.isEmpty();
         String refusal = " does not allow evicting pods currently";
-        if (told && JsonTree.text(condition, "reason").equals("SyncFailed")) {
+        if (told && JsonTreeAccessors.text(condition, "reason").equals("SyncFailed")) {
             return refusal + " because it failed sync: " + message;
         }
         long desired = status.path("desiredHealthy").asLong(0);
@@ -217,12 +217,12 @@ final class EvictionHandler {
         if (healthy <= desired) {
             return " needs " + desired + " healthy pods and has " + healthy + " currently";
         }
-        return told ? refusal + " (" + JsonTree.text(condition, "reason") + "): " + message : refusal;
+        return told ? refusal + " (" + JsonTreeAccessors.text(condition, "reason") + "): " + message : refusal;
     }
 
     private static Optional<ObjectNode> allowance(ObjectNode status) {
-        for (ObjectNode condition : JsonTree.objects(status, "conditions")) {
-            if (JsonTree.text(condition, "type").equals(ALLOWED)) {
+        for (ObjectNode condition : JsonTreeAccessors.objects(status, "conditions")) {
+            if (JsonTreeAccessors.text(condition, "type").equals(ALLOWED)) {
                 return Optional.of(condition);
             }
         }
@@ -233,7 +233,7 @@ final class EvictionHandler {
     private void exhaust(ObjectNode status) {
         ObjectNode condition = allowance(status)
                 .orElseGet(() -> status.withArray("/conditions").addObject().put("type", ALLOWED));
-        if (!JsonTree.text(condition, "status").equals("False")) {
+        if (!JsonTreeAccessors.text(condition, "status").equals("False")) {
             condition.put("lastTransitionTime", ServerSetMetadata.seconds(clock.instant()));
         }
         condition

@@ -3,11 +3,11 @@ package org.nakhoda.apiserver.registry;
 import java.util.Optional;
 import org.nakhoda.api.catalogue.Catalogue;
 import org.nakhoda.api.catalogue.ResourceType;
-import org.nakhoda.api.fieldmanager.ManagerVersions;
+import org.nakhoda.api.fieldmanager.KindVersionConversions;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The other versions of a kind, and other kinds that are the same stored objects: one becomes the other by way of what is stored. */
-record KindVersions(Catalogue catalogue, ResourceType type) implements ManagerVersions {
+record KindVersions(Catalogue catalogue, ResourceType type) implements KindVersionConversions {
     @Override
     public Optional<Shape> find(String apiVersion) {
         int slash = apiVersion.indexOf('/');

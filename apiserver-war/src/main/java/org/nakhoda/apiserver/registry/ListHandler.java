@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.api.status.ApiException;
-import org.nakhoda.api.table.ListPosition;
+import org.nakhoda.api.table.TableListMetadata;
 import org.nakhoda.apiserver.registry.ListOptions.Freshness;
 import org.nakhoda.apiserver.registry.history.HistoricalListPage;
 import org.nakhoda.apiserver.registry.history.HistoricalReads;
@@ -63,7 +63,7 @@ final class ListHandler {
                 next = new ContinueToken(page.revision(), last.namespace(), last.name()).encode();
             }
             return page.sent(ObjectResponses.list(
-                    call, accepted, new ListPosition(page.revision(), next, null), bytes(page.objects())));
+                    call, accepted, new TableListMetadata(page.revision(), next, null), bytes(page.objects())));
         } catch (RuntimeException e) {
             page.release();
             throw e;
@@ -171,8 +171,8 @@ final class ListHandler {
      * @param remaining how many objects follow; null if that is not known
      */
     record Selected(Revision revision, List<StoredObject> objects, String next, Long remaining) {
-        ListPosition position() {
-            return new ListPosition(revision, next, remaining);
+        TableListMetadata position() {
+            return new TableListMetadata(revision, next, remaining);
         }
     }
 

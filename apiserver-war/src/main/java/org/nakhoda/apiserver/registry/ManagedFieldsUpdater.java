@@ -5,18 +5,18 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ResourceType;
-import org.nakhoda.api.fieldmanager.FieldManager;
-import org.nakhoda.api.fieldmanager.FieldManager.Operation;
 import org.nakhoda.api.fieldmanager.InvalidConfigurationException;
+import org.nakhoda.api.fieldmanager.KindVersionConversions;
 import org.nakhoda.api.fieldmanager.ManagedFields;
-import org.nakhoda.api.fieldmanager.ManagerVersions;
+import org.nakhoda.api.fieldmanager.ManagedFieldsUpdateTracker;
+import org.nakhoda.api.fieldmanager.ManagerIdentity;
+import org.nakhoda.api.fieldmanager.ManagerIdentity.Operation;
 import org.nakhoda.api.fieldmanager.ServerSideApply;
 import org.nakhoda.api.fieldmanager.ServerSideApply.Applied;
 import org.nakhoda.api.fieldmanager.ServerSideApply.Conflict;
 import org.nakhoda.api.fieldmanager.ServerSideApply.Conflicts;
-import org.nakhoda.api.fieldmanager.UpdateTracker;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.StatusCause;
 import org.slf4j.Logger;
@@ -47,7 +47,8 @@ final class ManagedFieldsUpdater {
         JsonNode status = call.type().subresources().contains("status") ? object.remove("status") : null;
         set(
                 object,
-                UpdateTracker.created(call.type().schema(), object, manager(call, Operation.UPDATE), call.time())
+                ManagedFieldsUpdateTracker.created(
+                                call.type().schema(), object, manager(call, Operation.UPDATE), call.time())
                         .toJson());
         if (status != null) {
             object.set("status", status);
@@ -66,7 +67,7 @@ final class ManagedFieldsUpdater {
         String subresource = call.target().subresource();
         JsonNode sent = subresource.isEmpty() ? ServerSetMetadata.of(object).get(FIELD) : before;
         if (UNNOTED.contains(subresource)) {
-            JsonTree.carry(ServerSetMetadata.of(old), ServerSetMetadata.of(object), FIELD);
+            JsonTreeAccessors.carry(ServerSetMetadata.of(old), ServerSetMetadata.of(object), FIELD);
             return;
         }
         if (ManagedFields.isReset(sent)) {
@@ -79,7 +80,7 @@ final class ManagedFieldsUpdater {
                 : ManagedFields.parse(sent).filter(parsed -> !parsed.isEmpty()).orElse(stored);
         ManagedFields after = managed.isEmpty() ? managed : after(call, object, old, managed);
         if (after == stored) {
-            JsonTree.carry(ServerSetMetadata.of(old), ServerSetMetadata.of(object), FIELD);
+            JsonTreeAccessors.carry(ServerSetMetadata.of(old), ServerSetMetadata.of(object), FIELD);
         } else {
             set(object, after.toJson());
         }
@@ -88,7 +89,7 @@ final class ManagedFieldsUpdater {
     /** An update does not fail because who manages what cannot be told: this stays as it was then, as in Kubernetes. */
     private static ManagedFields after(RequestContext call, ObjectNode object, ObjectNode old, ManagedFields managed) {
         try {
-            return UpdateTracker.updated(
+            return ManagedFieldsUpdateTracker.updated(
                     call.type().schema(),
                     old,
                     object,
@@ -139,7 +140,7 @@ final class ManagedFieldsUpdater {
                 call.time());
     }
 
-    private static ManagerVersions versions(RequestContext call) {
+    private static KindVersionConversions versions(RequestContext call) {
         return new KindVersions(call.catalogue(), call.type());
     }
 
@@ -151,9 +152,9 @@ final class ManagedFieldsUpdater {
         }
     }
 
-    private static FieldManager manager(RequestContext call, Operation operation) {
+    private static ManagerIdentity manager(RequestContext call, Operation operation) {
         ResourceType type = call.type();
-        return new FieldManager(
+        return new ManagerIdentity(
                 FieldManagerName.of(call),
                 operation,
                 type.apiVersion(),
@@ -162,10 +163,10 @@ final class ManagedFieldsUpdater {
 
     /** Who scales is told of the Scale, whatever field of its object this stands for. */
     private static Conflict told(RequestContext call, Conflict conflict) {
-        FieldManager manager = conflict.manager();
+        ManagerIdentity manager = conflict.manager();
         return call.target().subresource().equals("scale")
                 ? new Conflict(
-                        new FieldManager(
+                        new ManagerIdentity(
                                 manager.name(), manager.operation(), ScaleHandler.API_VERSION, manager.subresource()),
                         ".spec.replicas")
                 : conflict;

@@ -6,7 +6,7 @@ import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.masters.MasterKind;
 import org.nakhoda.api.status.ApiException;
-import org.nakhoda.api.table.ListPosition;
+import org.nakhoda.api.table.TableListMetadata;
 import org.nakhoda.apiserver.ha.masters.MasterErrors;
 import org.nakhoda.apiserver.ha.masters.MasterJoinHandler;
 import org.nakhoda.apiserver.registry.watch.RequestSelectors;
@@ -90,7 +90,7 @@ public final class MasterResourceHandler implements SubresourceHandler {
                 .map(master -> encoded(call.type(), master))
                 .toList();
         Representation accepted = Representation.negotiate(call.request(), call.type());
-        return ObjectResponses.list(call, accepted, ListPosition.complete(store.revision()), objects);
+        return ObjectResponses.list(call, accepted, TableListMetadata.complete(store.revision()), objects);
     }
 
     /** What is asked of the masters. */

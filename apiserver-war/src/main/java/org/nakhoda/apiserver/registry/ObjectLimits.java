@@ -1,6 +1,6 @@
 package org.nakhoda.apiserver.registry;
 
-import org.nakhoda.api.json.DecodedSize;
+import org.nakhoda.api.json.DecodedHeapEstimate;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
 import org.nakhoda.db.store.Document;
@@ -31,7 +31,7 @@ final class ObjectLimits {
     /** For YAML and protobuf, which can be measured only after decoding. */
     static <T extends JsonNode> T checkBody(byte[] body, T decoded) {
         if (body.length > ALWAYS_SMALL) {
-            checkBody(DecodedSize.of(decoded));
+            checkBody(DecodedHeapEstimate.of(decoded));
         }
         return decoded;
     }
@@ -53,8 +53,8 @@ final class ObjectLimits {
                     "the object would have " + json.length + " bytes with its managed fields, and the limit is "
                             + MAX_OBJECT_BYTES + "; split it into several objects");
         }
-        long decoded = DecodedSize.of(json);
-        if (decoded > MAX_DECODED_OBJECT && decoded > DecodedSize.of(before)) {
+        long decoded = DecodedHeapEstimate.of(json);
+        if (decoded > MAX_DECODED_OBJECT && decoded > DecodedHeapEstimate.of(before)) {
             throw tooManyValues("the object with its managed fields", decoded, MAX_DECODED_OBJECT);
         }
     }

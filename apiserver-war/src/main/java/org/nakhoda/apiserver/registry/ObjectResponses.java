@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.api.table.ListPosition;
+import org.nakhoda.api.table.TableListMetadata;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.representation.Representation;
 import tools.jackson.databind.node.ObjectNode;
@@ -20,7 +20,8 @@ final class ObjectResponses {
     }
 
     /** @param position of the objects in the whole list */
-    static ApiResponse list(RequestContext call, Representation accepted, ListPosition position, List<byte[]> stored) {
+    static ApiResponse list(
+            RequestContext call, Representation accepted, TableListMetadata position, List<byte[]> stored) {
         return new ApiResponse(
                 200, headers(call.warnings()), accepted.list(call.type(), position, stored, call.request()));
     }

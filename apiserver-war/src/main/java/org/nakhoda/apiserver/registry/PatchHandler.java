@@ -8,7 +8,7 @@ import org.nakhoda.api.patch.MergePatch;
 import org.nakhoda.api.patch.Patch;
 import org.nakhoda.api.patch.PatchException;
 import org.nakhoda.api.patch.StrategicMergePatch;
-import org.nakhoda.api.schema.SchemaConformance;
+import org.nakhoda.api.schema.SchemaConformanceResult;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
 import org.nakhoda.api.status.StatusCause;
@@ -47,7 +47,7 @@ final class PatchHandler {
         ObjectNode configuration = AppliedConfiguration.read(call, call.type());
         ServerSetMetadata.named(configuration, call);
         ManagedFieldsUpdater.appliedFirst(call, configuration);
-        SchemaConformance.check(call.type().schema(), configuration); // which leaves out what is empty
+        SchemaConformanceResult.check(call.type().schema(), configuration); // which leaves out what is empty
         return configuration;
     }
 

@@ -1,6 +1,6 @@
 package org.nakhoda.apiserver.registry;
 
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.scheduling.PodSchedulingKind;
@@ -44,7 +44,7 @@ public final class PodSchedulingHandler implements SubresourceHandler {
                 .orElseThrow(() -> ApiException.notFound(call.resource(), call.name()))
                 .json();
         if (target.verb().equals("get")) {
-            return get(call, JsonTree.text(Json.parse(pod), "metadata", "uid"));
+            return get(call, JsonTreeAccessors.text(Json.parse(pod), "metadata", "uid"));
         }
         ObjectNode sent = RequestBodyDecoder.object(call, kind);
         String uid = ServerSetMetadata.text(sent, "uid");
@@ -54,7 +54,10 @@ public final class PodSchedulingHandler implements SubresourceHandler {
                     "send the pod's metadata.uid, and in decisions one of at most " + LARGEST + " bytes");
         }
         if (!call.options().dryRun()) {
-            recent.add(key(call, uid), JsonTree.text(sent.path("decisions").path(0), "time"), decision);
+            recent.add(
+                    key(call, uid),
+                    JsonTreeAccessors.text(sent.path("decisions").path(0), "time"),
+                    decision);
         }
         return ObjectResponses.success(call, 200, "");
     }

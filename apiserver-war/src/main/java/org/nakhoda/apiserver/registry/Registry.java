@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 import org.nakhoda.api.catalogue.Catalogue;
 import org.nakhoda.api.catalogue.ResourceExposure;
 import org.nakhoda.api.catalogue.ResourceType;
-import org.nakhoda.api.catalogue.Subresource;
+import org.nakhoda.api.catalogue.SubresourceDiscoveryInfo;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.status.ApiException;
@@ -221,7 +221,7 @@ public final class Registry {
         String subresource = info.subresource();
         boolean declared = subresource.isEmpty()
                 || subresource.equals("proxy")
-                || Subresource.of(type, subresource).verbs().contains(verb);
+                || SubresourceDiscoveryInfo.of(type, subresource).verbs().contains(verb);
         if (!declared || !info.verb().equals(verb)) {
             throw ApiErrors.methodNotAllowed();
         }

@@ -12,7 +12,7 @@ import org.nakhoda.api.json.Json;
 import org.nakhoda.api.json.Yaml;
 import org.nakhoda.api.json.YamlException;
 import org.nakhoda.api.protobuf.ProtobufDecoder;
-import org.nakhoda.api.schema.SchemaConformance;
+import org.nakhoda.api.schema.SchemaConformanceResult;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
 import org.nakhoda.apiserver.request.representation.MediaRange;
@@ -204,9 +204,9 @@ final class RequestBodyDecoder {
             ObjectNode stored,
             ResourceType type,
             Function<String, ApiException> refusal) {
-        SchemaConformance conformance = SchemaConformance.check(type.schema(), object);
+        SchemaConformanceResult conformance = SchemaConformanceResult.check(type.schema(), object);
         if (!conformance.readable()
-                && !Set.copyOf(SchemaConformance.check(type.schema(), stored.deepCopy())
+                && !Set.copyOf(SchemaConformanceResult.check(type.schema(), stored.deepCopy())
                                 .faults())
                         .containsAll(conformance.faults())) {
             throw refusal.apply(conformance.faultsMessage());

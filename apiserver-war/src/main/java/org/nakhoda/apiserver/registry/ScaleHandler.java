@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
 import org.nakhoda.api.catalogue.Catalogue;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.catalogue.ScalePaths;
 import org.nakhoda.api.json.Json;
@@ -100,7 +100,7 @@ final class ScaleHandler {
                     ObjectNode scale = change.apply(current);
                     ServerSetMetadata.addressed(scale, call);
                     ObjectNode object = current.deepCopy();
-                    JsonTree.carry(ServerSetMetadata.of(scale), ServerSetMetadata.of(object), "uid");
+                    JsonTreeAccessors.carry(ServerSetMetadata.of(scale), ServerSetMetadata.of(object), "uid");
                     String revision = ServerSetMetadata.text(scale, "resourceVersion");
                     if (revision.isEmpty() || call.target().verb().equals("patch")) {
                         ServerSetMetadata.of(object).remove("resourceVersion");

@@ -5,7 +5,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.status.ApiException;
 import tools.jackson.databind.JsonNode;
@@ -55,7 +55,7 @@ final class ServerSetMetadata {
 
     /** Takes what clients say of an object from what one of them sent. */
     static void describe(ObjectNode object, ObjectNode wanted) {
-        ObjectStrategy.DESCRIPTION.forEach(field -> JsonTree.carry(of(wanted), of(object), field));
+        ObjectStrategy.DESCRIPTION.forEach(field -> JsonTreeAccessors.carry(of(wanted), of(object), field));
     }
 
     /** Restores what an update cannot change. */
@@ -154,13 +154,13 @@ final class ServerSetMetadata {
      */
     static void takePrecondition(RequestContext call, ObjectNode object, ObjectNode wanted, ObjectNode current) {
         addressed(wanted, call);
-        JsonTree.carry(of(wanted), of(object), "uid");
+        JsonTreeAccessors.carry(of(wanted), of(object), "uid");
         JsonNode revision = of(wanted).get("resourceVersion");
         if (revision == null || revision.equals(of(current).get("resourceVersion"))) {
             of(object).remove("resourceVersion");
         } else {
             of(object).set("resourceVersion", revision);
         }
-        JsonTree.carry(of(wanted), of(object), ManagedFieldsUpdater.FIELD);
+        JsonTreeAccessors.carry(of(wanted), of(object), ManagedFieldsUpdater.FIELD);
     }
 }

@@ -10,7 +10,7 @@ import org.nakhoda.api.catalogue.Strategy;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.meta.Revision;
-import org.nakhoda.api.schema.SchemaConformance;
+import org.nakhoda.api.schema.SchemaConformanceResult;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.admission.AdmissionPlugin.AdmissionRequest;
 import org.nakhoda.apiserver.admission.AdmissionPlugin.Operation;
@@ -124,7 +124,7 @@ final class UpdateOperation {
     private static ObjectNode stored(RequestContext call, StoredObject current) {
         ObjectNode object = StoredShape.tree(call.type(), current.json());
         if (call.type().mergesStrategically()) {
-            SchemaConformance.check(call.type().schema(), object);
+            SchemaConformanceResult.check(call.type().schema(), object);
         }
         return object;
     }

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.status.ApiException;
-import org.nakhoda.api.table.ListPosition;
+import org.nakhoda.api.table.TableListMetadata;
 import org.nakhoda.apiserver.registry.watch.RequestSelectors;
 import org.nakhoda.apiserver.request.ApiErrors;
 import org.nakhoda.apiserver.request.ApiRequest;
@@ -70,7 +70,7 @@ public final class VirtualResourceHandler implements SubresourceHandler {
                 .filter(object -> selection.matches(object, call.type()))
                 .map(object -> encoded(call.type(), object))
                 .toList();
-        return ObjectResponses.list(call, accepted, ListPosition.complete(store.revision()), objects);
+        return ObjectResponses.list(call, accepted, TableListMetadata.complete(store.revision()), objects);
     }
 
     private static byte[] encoded(ResourceType type, ObjectNode object) {

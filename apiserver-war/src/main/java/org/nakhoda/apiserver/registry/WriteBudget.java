@@ -5,7 +5,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.nakhoda.api.json.DecodedSize;
+import org.nakhoda.api.json.DecodedHeapEstimate;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
 
@@ -42,7 +42,7 @@ final class WriteBudget {
      * @throws ApiException REQUEST_ENTITY_TOO_LARGE, or TOO_MANY_REQUESTS after the timeout
      */
     <T> T run(byte[] body, byte[] stored, Supplier<T> write) {
-        long decoded = body.length + stored.length < SHORT_BYTES ? 0 : measure(body) + DecodedSize.of(stored);
+        long decoded = body.length + stored.length < SHORT_BYTES ? 0 : measure(body) + DecodedHeapEstimate.of(stored);
         if (decoded < ORDINARY_DECODED_BYTES) {
             return write.get();
         }
@@ -56,7 +56,7 @@ final class WriteBudget {
     }
 
     private static long measure(byte[] body) {
-        OptionalLong json = DecodedSize.ifJson(body);
+        OptionalLong json = DecodedHeapEstimate.ifJson(body);
         json.ifPresent(ObjectLimits::checkBody);
         return json.orElse((long) UNMEASURED_FACTOR * body.length);
     }

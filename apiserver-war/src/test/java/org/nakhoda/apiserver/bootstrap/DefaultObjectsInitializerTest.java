@@ -16,7 +16,7 @@ import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
-import org.nakhoda.api.networking.DnsPolicyMode;
+import org.nakhoda.api.networking.DnsNetworkPolicyMode;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.apiserver.memory.MemoryStore;
 import org.nakhoda.apiserver.request.ApiRequest;
@@ -133,7 +133,7 @@ class DefaultObjectsInitializerTest {
         return Json.parse(store.get(system).orElseThrow().json())
                 .path("metadata")
                 .path("annotations")
-                .path(DnsPolicyMode.ANNOTATION)
+                .path(DnsNetworkPolicyMode.ANNOTATION)
                 .asString("");
     }
 

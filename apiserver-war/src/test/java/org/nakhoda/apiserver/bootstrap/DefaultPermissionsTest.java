@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
@@ -38,9 +38,10 @@ class DefaultPermissionsTest {
         objects.forEach(object -> byKey.put(
                 new ResourceKey(
                         new GroupResource(
-                                RbacPolicy.GROUP, JsonTree.text(object, "kind").toLowerCase(Locale.ROOT) + "s"),
-                        JsonTree.text(object, "metadata", "namespace"),
-                        JsonTree.text(object, "metadata", "name")),
+                                RbacPolicy.GROUP,
+                                JsonTreeAccessors.text(object, "kind").toLowerCase(Locale.ROOT) + "s"),
+                        JsonTreeAccessors.text(object, "metadata", "namespace"),
+                        JsonTreeAccessors.text(object, "metadata", "name")),
                 object));
         return new RbacPolicy(byKey);
     }

@@ -6,7 +6,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.nakhoda.api.pod.PodResources;
+import org.nakhoda.api.pod.EffectivePodResources;
 import org.nakhoda.api.quantity.ResourceList;
 import org.nakhoda.client.pod.PodContainers;
 import org.nakhoda.client.pod.PodResourceRequirements;
@@ -24,7 +24,7 @@ final class PodResourceRequests {
             throws MetricUnavailableException {
         Map<String, Long> requests = new HashMap<>();
         for (Pod pod : pods) {
-            PodResources needs = PodResourceRequirements.of(pod.getSpec());
+            EffectivePodResources needs = PodResourceRequirements.of(pod.getSpec());
             requests.put(
                     pod.getMetadata().getName(),
                     container.isEmpty() && needs.requestsAsWhole()

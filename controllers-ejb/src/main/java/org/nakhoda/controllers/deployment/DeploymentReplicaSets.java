@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.schema.BuiltinSchemas;
 import org.nakhoda.api.schema.Schema;
-import org.nakhoda.api.schema.SchemaConformance;
+import org.nakhoda.api.schema.SchemaConformanceResult;
 import org.nakhoda.controllers.pod.PodTemplateHash;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -44,7 +44,7 @@ record DeploymentReplicaSets(Optional<ReplicaSet> current, List<ReplicaSet> old)
         if (bare.path("metadata").get("labels") instanceof ObjectNode labels) {
             labels.remove(PodTemplateHash.LABEL);
         }
-        SchemaConformance.check(TEMPLATE, bare);
+        SchemaConformanceResult.check(TEMPLATE, bare);
         return bare;
     }
 

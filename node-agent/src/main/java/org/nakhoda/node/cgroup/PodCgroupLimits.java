@@ -1,7 +1,7 @@
 package org.nakhoda.node.cgroup;
 
 import io.fabric8.kubernetes.api.model.Pod;
-import org.nakhoda.api.pod.PodResources;
+import org.nakhoda.api.pod.EffectivePodResources;
 import org.nakhoda.api.pod.QosClass;
 import org.nakhoda.api.quantity.ResourceList;
 import org.nakhoda.client.pod.PodResourceRequirements;
@@ -31,7 +31,7 @@ public record PodCgroupLimits(long cpuShares, long cpuQuota, long memoryBytes) {
 
     /** A limit holds for the pod only if it has one itself or each of its containers has. */
     public static PodCgroupLimits of(Pod pod) {
-        PodResources needs = PodResourceRequirements.of(pod.getSpec());
+        EffectivePodResources needs = PodResourceRequirements.of(pod.getSpec());
         if (needs.qosClass() == QosClass.BEST_EFFORT) {
             return new PodCgroupLimits(CpuUnits.MIN_SHARES, 0, 0);
         }

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.nakhoda.api.pod.PodResources;
+import org.nakhoda.api.pod.EffectivePodResources;
 import org.nakhoda.api.pod.QosClass;
 import org.nakhoda.client.pod.PodResourceRequirements;
 import org.nakhoda.node.spec.HugePages;
@@ -136,7 +136,7 @@ public final class PodCgroups {
     /** @param ofMachine the bytes that are set aside in each size; a pod has none of those that it has not asked for */
     public void limitHugePages(Pod pod, Map<HugePages, Long> ofMachine) throws IOException {
         if (ofMachine.values().stream().anyMatch(bytes -> bytes > 0)) {
-            PodResources needs = PodResourceRequirements.of(pod.getSpec());
+            EffectivePodResources needs = PodResourceRequirements.of(pod.getSpec());
             HugePageLimits.set(
                     root,
                     path(pod.getMetadata().getUid(), needs.qosClass()),

@@ -3,7 +3,7 @@ package org.nakhoda.node.container;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
-import org.nakhoda.api.pod.PodResources;
+import org.nakhoda.api.pod.EffectivePodResources;
 import org.nakhoda.api.pod.QosClass;
 import org.nakhoda.client.pod.PodContainers;
 import org.nakhoda.client.pod.PodResourceRequirements;
@@ -21,7 +21,7 @@ final class OomScore {
 
     static int of(Pod pod, Container container, long memoryCapacity) {
         PodSpec spec = pod.getSpec();
-        PodResources needs = PodResourceRequirements.of(spec);
+        EffectivePodResources needs = PodResourceRequirements.of(spec);
         if (needs.qosClass() == QosClass.GUARANTEED || NODE_CRITICAL.equals(spec.getPriorityClassName())) {
             return PROTECTED;
         }
@@ -44,7 +44,7 @@ final class OomScore {
     }
 
     /** Each container's share of what the pod requests itself and no container does. */
-    private static long unassigned(PodSpec spec, PodResources needs) {
+    private static long unassigned(PodSpec spec, EffectivePodResources needs) {
         long ofPod = PodResourceRequirements.requirements(spec)
                 .requests()
                 .get("memory")

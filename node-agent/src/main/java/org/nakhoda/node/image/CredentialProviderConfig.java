@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.nakhoda.api.apiextensions.FormattedDuration;
+import org.nakhoda.api.apiextensions.DurationFormatParser;
 import org.nakhoda.api.json.Yaml;
 import org.nakhoda.api.json.YamlException;
 import tools.jackson.databind.JsonNode;
@@ -149,7 +149,7 @@ record CredentialProviderConfig(
     static Optional<Duration> duration(JsonNode text) {
         try {
             return Optional.of(Duration.ofMillis(
-                            FormattedDuration.parse(text.asString("")).toMillis()))
+                            DurationFormatParser.parse(text.asString("")).toMillis()))
                     .filter(time -> !time.isNegative());
         } catch (IllegalArgumentException e) {
             return Optional.empty();

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.nakhoda.api.net.IpPrefix;
 import org.nakhoda.api.net.IpRange;
-import org.nakhoda.api.networking.DnsPolicyMode;
+import org.nakhoda.api.networking.DnsNetworkPolicyMode;
 import org.nakhoda.api.retry.Backoff;
 import org.nakhoda.client.event.EventRecorder;
 import org.nakhoda.client.informer.Informer;
@@ -201,8 +201,9 @@ public final class PolicyEnforcer implements NetworkPolicyGate, AutoCloseable {
     }
 
     private void namespaceChanged(InformerEvent<Namespace> change) {
-        if (change.latest().getMetadata().getName().equals(DnsPolicyMode.NAMESPACE)) {
-            appliesToDns = DnsPolicyMode.of(change.latest().getMetadata().getAnnotations()) == DnsPolicyMode.ENFORCE;
+        if (change.latest().getMetadata().getName().equals(DnsNetworkPolicyMode.NAMESPACE)) {
+            appliesToDns = DnsNetworkPolicyMode.of(change.latest().getMetadata().getAnnotations())
+                    == DnsNetworkPolicyMode.ENFORCE;
             runner.add(RULES);
         }
 

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.api.net.IpPrefix;
 import org.nakhoda.api.net.IpRange.Family;
-import org.nakhoda.api.networking.DnsEndpoints;
+import org.nakhoda.api.networking.KubeDnsEndpointSlice;
 import org.nakhoda.node.firewall.Protocol;
 
 /**
@@ -86,7 +86,7 @@ final class ServiceTable {
         return labels == null
                         || !labels.containsKey(SERVICE_NAME)
                         || labels.containsKey(HEADLESS)
-                        || DnsEndpoints.MANAGER.equals(labels.get(DnsEndpoints.MANAGED_BY))
+                        || KubeDnsEndpointSlice.MANAGER.equals(labels.get(KubeDnsEndpointSlice.MANAGED_BY))
                 ? Optional.empty()
                 : Optional.of(slice.getMetadata().getNamespace() + "/" + labels.get(SERVICE_NAME));
     }

@@ -8,7 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.NoSuchElementException;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.client.informer.Lister;
 import org.nakhoda.client.write.ObjectPath;
 import org.nakhoda.client.write.RawObjects;
@@ -27,10 +27,10 @@ final class SimulatedScaling {
 
     /** @param wanted {@code spec.scale} of a WhatIf */
     void apply(JsonNode wanted, SchedulingSimulation simulation) {
-        String kind = JsonTree.text(wanted, "kind");
-        String namespace = JsonTree.text(wanted, "namespace");
-        String name = JsonTree.text(wanted, "name");
-        int replicas = (int) JsonTree.number(wanted, "replicas", 0);
+        String kind = JsonTreeAccessors.text(wanted, "kind");
+        String namespace = JsonTreeAccessors.text(wanted, "namespace");
+        String name = JsonTreeAccessors.text(wanted, "name");
+        int replicas = (int) JsonTreeAccessors.number(wanted, "replicas", 0);
         JsonNode spec = new RawObjects(client)
                 .get(ObjectPath.of("apps/v1", kind.toLowerCase(Locale.ROOT) + "s", namespace, name))
                 .orElseThrow(() ->
@@ -52,7 +52,7 @@ final class SimulatedScaling {
         Pod model = newestFirst.isEmpty() ? ofTemplate(spec.path("template"), namespace) : newestFirst.get(0);
         List<String> ownClaims = spec.path("volumeClaimTemplates")
                 .valueStream()
-                .map(claim -> JsonTree.text(claim, "metadata", "name"))
+                .map(claim -> JsonTreeAccessors.text(claim, "metadata", "name"))
                 .toList();
         for (int number = newestFirst.size(); number < replicas; number++) {
             Pod more = ReplacementPods.like(model, name + "-(" + (number + 1) + ")");

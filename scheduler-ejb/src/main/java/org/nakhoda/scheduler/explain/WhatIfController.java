@@ -16,7 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.scheduling.WhatIfKind;
 import org.nakhoda.client.informer.ExtractInformer;
@@ -74,7 +74,7 @@ public final class WhatIfController implements AutoCloseable {
                     dirty.set(false);
                     whatIfs.all().forEach(this::process);
                     answered.retainAll(whatIfs.all().stream()
-                            .map(one -> JsonTree.text(one, "metadata", "uid"))
+                            .map(one -> JsonTreeAccessors.text(one, "metadata", "uid"))
                             .toList());
                 } finally {
                     syncing.set(false);
@@ -87,16 +87,16 @@ public final class WhatIfController implements AutoCloseable {
     }
 
     private void process(JsonNode whatIf) {
-        String uid = JsonTree.text(whatIf, "metadata", "uid");
-        String path = WhatIfKind.PATH + "/" + JsonTree.text(whatIf, "metadata", "name");
+        String uid = JsonTreeAccessors.text(whatIf, "metadata", "uid");
+        String path = WhatIfKind.PATH + "/" + JsonTreeAccessors.text(whatIf, "metadata", "name");
         try {
-            if (JsonTree.text(whatIf, "status", "phase").isEmpty() && !answered.contains(uid)) {
+            if (JsonTreeAccessors.text(whatIf, "status", "phase").isEmpty() && !answered.contains(uid)) {
                 ObjectNode patch = Json.object();
                 patch.putObject("metadata").put("uid", uid);
                 objects.mergePatch(path + "/status", patch.set("status", answer(whatIf.path("spec"))));
                 answered.add(uid);
             } else if (!whatIf.path("metadata").has("deletionTimestamp")
-                    && Instant.parse(JsonTree.text(whatIf, "metadata", "creationTimestamp"))
+                    && Instant.parse(JsonTreeAccessors.text(whatIf, "metadata", "creationTimestamp"))
                             .plus(RETENTION)
                             .isBefore(clock.instant())) {
                 UidPreconditionDelete.plain().at(path, uid, client);
@@ -111,11 +111,11 @@ public final class WhatIfController implements AutoCloseable {
         try {
             SchedulingSimulation simulation = simulations.get();
             if (spec.has("drain")) {
-                simulation.drain(JsonTree.text(spec, "drain"));
+                simulation.drain(JsonTreeAccessors.text(spec, "drain"));
             } else if (spec.has("addNodeLike")) {
-                simulation.addNodeLike(JsonTree.text(spec, "addNodeLike"));
+                simulation.addNodeLike(JsonTreeAccessors.text(spec, "addNodeLike"));
             } else if (spec.has("removeZone")) {
-                simulation.removeZone(JsonTree.text(spec, "removeZone"));
+                simulation.removeZone(JsonTreeAccessors.text(spec, "removeZone"));
             } else {
                 scaling.apply(spec.path("scale"), simulation);
             }

@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.client.connect.BoundedBody;
 import org.nakhoda.client.connect.HttpClients;
@@ -39,7 +39,7 @@ final class ExtenderHttpClient {
         this.configuration = configuration;
         JsonNode tls = configuration.tls();
         Config keys = new ConfigBuilder(Config.empty())
-                .withTrustCerts(JsonTree.flag(tls, "insecure"))
+                .withTrustCerts(JsonTreeAccessors.flag(tls, "insecure"))
                 .withCaCertFile(tls.path("caFile").asString(null))
                 .withCaCertData(tls.path("caData").asString(null))
                 .withClientCertFile(tls.path("certFile").asString(null))

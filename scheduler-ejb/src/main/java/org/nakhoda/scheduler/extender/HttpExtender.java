@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.config.scheduler.ExtenderConfiguration;
 import org.nakhoda.scheduler.framework.Extender;
@@ -97,7 +97,7 @@ public final class HttpExtender implements Extender {
                     field(response, "NodeNames").forEach(name -> kept.add(name.asString("")));
                     field(response, "Nodes")
                             .path("items")
-                            .forEach(node -> kept.add(JsonTree.text(node, "metadata", "name")));
+                            .forEach(node -> kept.add(JsonTreeAccessors.text(node, "metadata", "name")));
                     feasible.stream()
                             .map(NodeInfo::name)
                             .filter(name -> !kept.contains(name))

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import org.nakhoda.api.pod.PodResources;
+import org.nakhoda.api.pod.EffectivePodResources;
 import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.api.quantity.ResourceList;
 import org.nakhoda.client.meta.OwnerReferences;
@@ -65,7 +65,7 @@ public record PodInfo(
         ObjectMeta metadata = pod.getMetadata();
         PodStatus status = Objects.requireNonNullElseGet(pod.getStatus(), PodStatus::new);
         String node = spec.getNodeName() == null || spec.getNodeName().isEmpty() ? null : spec.getNodeName();
-        PodResources needs = PodResourceRequirements.of(pod);
+        EffectivePodResources needs = PodResourceRequirements.of(pod);
         ResourceList stated = needs.requests();
         Resources requests = Resources.of(stated);
         return new PodInfo(
@@ -99,7 +99,7 @@ public record PodInfo(
     }
 
     /** A pod that requests something itself leaves nothing to assume of it. */
-    private static Resources scored(PodResources needs, ResourceList stated, Resources requests) {
+    private static Resources scored(EffectivePodResources needs, ResourceList stated, Resources requests) {
         Resources scored = Resources.of(
                 needs.requests(needs.requestsAsWhole() ? ASSUMED.only(name -> !stated.has(name)) : ASSUMED));
         return scored.equals(requests) ? requests : scored;

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
-import org.nakhoda.api.pod.PodResources;
+import org.nakhoda.api.pod.EffectivePodResources;
 import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.api.quantity.ResourceList;
 import org.nakhoda.api.status.ApiException;
@@ -64,18 +64,19 @@ public final class LimitRanger implements AdmissionPlugin {
         }
         for (StoredObject range : store.list(RANGES, request.namespace()).objects()) {
             List<String> changes = new ArrayList<>();
-            for (ObjectNode limit : JsonTree.objects(Json.parse(range.json()).path("spec"), "limits")) {
-                if (JsonTree.text(limit, "type").equals("Container")) {
+            for (ObjectNode limit :
+                    JsonTreeAccessors.objects(Json.parse(range.json()).path("spec"), "limits")) {
+                if (JsonTreeAccessors.text(limit, "type").equals("Container")) {
                     fill(request.object().path("spec"), limit, changes);
                 }
             }
             if (!changes.isEmpty()) {
-                JsonTree.child(JsonTree.child(request.object(), "metadata"), "annotations")
+                JsonTreeAccessors.child(JsonTreeAccessors.child(request.object(), "metadata"), "annotations")
                         .put(ANNOTATION, "LimitRanger plugin set: " + String.join("; ", changes));
-                JsonTree.child(request.object(), "status")
+                JsonTreeAccessors.child(request.object(), "status")
                         .put(
                                 "qosClass",
-                                PodResources.ofSpec(request.object().path("spec"))
+                                EffectivePodResources.ofSpec(request.object().path("spec"))
                                         .qosClass()
                                         .text());
             }
@@ -87,9 +88,9 @@ public final class LimitRanger implements AdmissionPlugin {
         ResourceList limits = ResourceList.of(limit.path("default"));
         for (String list : List.of("containers", "initContainers")) {
             String which = list.equals("containers") ? " for container " : " for init container ";
-            for (ObjectNode container : JsonTree.objects(spec, list)) {
-                ObjectNode resources = JsonTree.child(container, "resources");
-                String name = which + JsonTree.text(container, "name");
+            for (ObjectNode container : JsonTreeAccessors.objects(spec, list)) {
+                ObjectNode resources = JsonTreeAccessors.child(container, "resources");
+                String name = which + JsonTreeAccessors.text(container, "name");
                 filled(resources, "requests", requests, " request" + name, changes);
                 filled(resources, "limits", limits, " limit" + name, changes);
             }
@@ -100,7 +101,7 @@ public final class LimitRanger implements AdmissionPlugin {
             ObjectNode resources, String field, ResourceList defaults, String what, List<String> changes) {
         Set<String> set = new TreeSet<>();
         for (Map.Entry<String, Quantity> amount : defaults.asMap().entrySet()) {
-            ObjectNode target = JsonTree.child(resources, field);
+            ObjectNode target = JsonTreeAccessors.child(resources, field);
             if (!target.has(amount.getKey())) {
                 target.put(amount.getKey(), amount.getValue().toString());
                 set.add(amount.getKey());
@@ -115,7 +116,8 @@ public final class LimitRanger implements AdmissionPlugin {
     public void validate(AdmissionRequest request) {
         for (StoredObject range : store.list(RANGES, request.namespace()).objects()) {
             List<String> faults = new ArrayList<>();
-            for (ObjectNode limit : JsonTree.objects(Json.parse(range.json()).path("spec"), "limits")) {
+            for (ObjectNode limit :
+                    JsonTreeAccessors.objects(Json.parse(range.json()).path("spec"), "limits")) {
                 check(request, LimitRangeBounds.of(limit), faults);
             }
             if (!faults.isEmpty()) {
@@ -134,7 +136,7 @@ public final class LimitRanger implements AdmissionPlugin {
             case "Container" -> {
                 if (pod) {
                     for (String list : List.of("containers", "initContainers")) {
-                        JsonTree.objects(spec, list)
+                        JsonTreeAccessors.objects(spec, list)
                                 .forEach(container -> check(container.path("resources"), bounds, faults));
                     }
                 }
@@ -142,7 +144,8 @@ public final class LimitRanger implements AdmissionPlugin {
             case "Pod" -> {
                 if (pod) {
                     // what the author asks for: neither what the runtime adds, nor what a resize has not taken back yet
-                    PodResources resources = PodResources.ofSpec(spec).withoutOverhead();
+                    EffectivePodResources resources =
+                            EffectivePodResources.ofSpec(spec).withoutOverhead();
                     bounds.check(resources.requests(), resources.limits(), faults);
                 }
             }

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.apiserver.admission.podsecurity.Violations.Violation;
 import tools.jackson.databind.JsonNode;
 
@@ -52,7 +52,7 @@ final class AppArmorCheck {
 
     private static boolean forbidden(JsonNode context, Set<String> types) {
         JsonNode profile = context.path("appArmorProfile");
-        String type = JsonTree.text(profile, "type");
+        String type = JsonTreeAccessors.text(profile, "type");
         boolean bad = profile.isObject() && !type.equals("RuntimeDefault") && !type.equals("Localhost");
         if (bad) {
             types.add(type);

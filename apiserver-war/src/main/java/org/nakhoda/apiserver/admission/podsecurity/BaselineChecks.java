@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.apiserver.admission.podsecurity.Violations.Violation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -85,7 +85,7 @@ final class BaselineChecks {
     private static Optional<Violation> hostNamespaces(CheckedPod pod) {
         List<String> shared = new ArrayList<>();
         for (String field : List.of("hostNetwork", "hostPID", "hostIPC")) {
-            if (JsonTree.flag(pod.spec(), field)) {
+            if (JsonTreeAccessors.flag(pod.spec(), field)) {
                 shared.add(field + "=true");
             }
         }
@@ -96,9 +96,9 @@ final class BaselineChecks {
 
     private static Optional<Violation> hostPathVolumes(CheckedPod pod) {
         List<String> volumes = new ArrayList<>();
-        for (ObjectNode volume : JsonTree.objects(pod.spec(), "volumes")) {
+        for (ObjectNode volume : JsonTreeAccessors.objects(pod.spec(), "volumes")) {
             if (volume.path("hostPath").isObject()) {
-                volumes.add(JsonTree.text(volume, "name"));
+                volumes.add(JsonTreeAccessors.text(volume, "name"));
             }
         }
         return volumes.isEmpty()
@@ -138,10 +138,10 @@ final class BaselineChecks {
                     lifecycle.path("postStart"),
                     lifecycle.path("preStop"))) {
                 for (String kind : List.of("httpGet", "tcpSocket")) {
-                    String host = JsonTree.text(handler, kind, "host");
+                    String host = JsonTreeAccessors.text(handler, kind, "host");
                     if (!host.isEmpty()) {
                         hosts.add(host);
-                        containers.add(JsonTree.text(container, "name"));
+                        containers.add(JsonTreeAccessors.text(container, "name"));
                     }
                 }
             }
@@ -156,7 +156,7 @@ final class BaselineChecks {
 
     private static Optional<Violation> privileged(CheckedPod pod) {
         List<String> containers =
-                pod.containersThat(container -> JsonTree.flag(securityContext(container), "privileged"));
+                pod.containersThat(container -> JsonTreeAccessors.flag(securityContext(container), "privileged"));
         return containers.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Violation(
@@ -166,7 +166,7 @@ final class BaselineChecks {
     static Optional<Violation> procMount(CheckedPod pod) {
         Set<String> types = new TreeSet<>();
         List<String> containers = pod.containersThat(container -> {
-            String type = JsonTree.text(securityContext(container), "procMount");
+            String type = JsonTreeAccessors.text(securityContext(container), "procMount");
             boolean bad = !type.isEmpty() && !type.equals("Default");
             if (bad) {
                 types.add(type);
@@ -183,7 +183,7 @@ final class BaselineChecks {
     private static Optional<Violation> sysctls(CheckedPod pod, int minor) {
         List<String> forbidden = new ArrayList<>();
         for (JsonNode sysctl : pod.securityContext().path("sysctls")) {
-            String name = JsonTree.text(sysctl, "name");
+            String name = JsonTreeAccessors.text(sysctl, "name");
             if (sysctlSince(name) > minor) {
                 forbidden.add(name);
             }
@@ -222,6 +222,6 @@ final class BaselineChecks {
     }
 
     private static boolean hostProcess(JsonNode context) {
-        return JsonTree.flag(context.path("windowsOptions"), "hostProcess");
+        return JsonTreeAccessors.flag(context.path("windowsOptions"), "hostProcess");
     }
 }

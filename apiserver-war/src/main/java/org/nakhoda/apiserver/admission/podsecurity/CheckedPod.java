@@ -5,7 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -16,7 +16,7 @@ record CheckedPod(JsonNode metadata, JsonNode spec, List<ObjectNode> containers)
     static CheckedPod of(JsonNode pod) {
         List<ObjectNode> containers = new ArrayList<>();
         for (String list : LISTS) {
-            JsonTree.objects(pod.path("spec"), list).forEach(containers::add);
+            JsonTreeAccessors.objects(pod.path("spec"), list).forEach(containers::add);
         }
         return new CheckedPod(pod.path("metadata"), pod.path("spec"), containers);
     }
@@ -30,7 +30,7 @@ record CheckedPod(JsonNode metadata, JsonNode spec, List<ObjectNode> containers)
     }
 
     boolean windows() {
-        return JsonTree.text(spec, "os", "name").equals("windows");
+        return JsonTreeAccessors.text(spec, "os", "name").equals("windows");
     }
 
     /** Whether root in the pod is nobody on the node. */
@@ -41,7 +41,7 @@ record CheckedPod(JsonNode metadata, JsonNode spec, List<ObjectNode> containers)
     List<String> containersThat(Predicate<ObjectNode> test) {
         return containers.stream()
                 .filter(test)
-                .map(container -> JsonTree.text(container, "name"))
+                .map(container -> JsonTreeAccessors.text(container, "name"))
                 .toList();
     }
 

@@ -7,7 +7,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
@@ -166,9 +166,9 @@ public final class PodSecurity implements AdmissionPlugin {
             if (images.size() > pod.path("spec").path(list).size()) {
                 return true;
             }
-            for (ObjectNode container : JsonTree.objects(pod.path("spec"), list)) {
-                String name = JsonTree.text(container, "name");
-                if (!Objects.equals(images.get(name), JsonTree.text(container, "image"))
+            for (ObjectNode container : JsonTreeAccessors.objects(pod.path("spec"), list)) {
+                String name = JsonTreeAccessors.text(container, "name");
+                if (!Objects.equals(images.get(name), JsonTreeAccessors.text(container, "image"))
                         || !same(annotations, before, SECCOMP_OF_CONTAINER + name)) {
                     return true;
                 }
@@ -183,8 +183,8 @@ public final class PodSecurity implements AdmissionPlugin {
 
     private static Map<String, String> images(JsonNode containers) {
         Map<String, String> images = new HashMap<>();
-        for (ObjectNode container : JsonTree.objects(containers)) {
-            images.put(JsonTree.text(container, "name"), JsonTree.text(container, "image"));
+        for (ObjectNode container : JsonTreeAccessors.objects(containers)) {
+            images.put(JsonTreeAccessors.text(container, "name"), JsonTreeAccessors.text(container, "image"));
         }
         return images;
     }

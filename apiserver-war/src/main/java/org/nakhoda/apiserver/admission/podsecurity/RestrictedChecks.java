@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.apiserver.admission.podsecurity.Violations.Violation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -93,10 +93,10 @@ final class RestrictedChecks {
     private static Optional<Violation> volumes(CheckedPod pod) {
         List<String> names = new ArrayList<>();
         Set<String> types = new TreeSet<>();
-        for (ObjectNode volume : JsonTree.objects(pod.spec(), "volumes")) {
+        for (ObjectNode volume : JsonTreeAccessors.objects(pod.spec(), "volumes")) {
             String type = type(volume);
             if (!VOLUMES.contains(type)) {
-                names.add(JsonTree.text(volume, "name"));
+                names.add(JsonTreeAccessors.text(volume, "name"));
                 types.add(type);
             }
         }
@@ -153,6 +153,6 @@ final class RestrictedChecks {
     }
 
     private static boolean root(JsonNode context) {
-        return JsonTree.number(context, "runAsUser", 1) == 0;
+        return JsonTreeAccessors.number(context, "runAsUser", 1) == 0;
     }
 }

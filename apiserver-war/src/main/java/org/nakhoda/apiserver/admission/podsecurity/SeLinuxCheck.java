@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.apiserver.admission.podsecurity.Violations.Violation;
 import tools.jackson.databind.JsonNode;
 
@@ -57,10 +57,10 @@ final class SeLinuxCheck {
 
     private boolean forbidden(JsonNode context) {
         JsonNode options = context.path("seLinuxOptions");
-        String type = JsonTree.text(options, "type");
+        String type = JsonTreeAccessors.text(options, "type");
         boolean badType = !TYPES.contains(type) && !(engines && type.equals(ENGINE));
-        boolean badUser = !JsonTree.text(options, "user").isEmpty();
-        boolean badRole = !JsonTree.text(options, "role").isEmpty();
+        boolean badUser = !JsonTreeAccessors.text(options, "user").isEmpty();
+        boolean badRole = !JsonTreeAccessors.text(options, "role").isEmpty();
         if (badType) {
             types.add(type);
         }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.apiserver.admission.podsecurity.Violations.Violation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -30,7 +30,7 @@ final class SeccompChecks {
         Set<String> forbidden = new TreeSet<>();
         note(annotations, POD, forbidden);
         for (ObjectNode container : pod.containers()) {
-            note(annotations, CONTAINER + JsonTree.text(container, "name"), forbidden);
+            note(annotations, CONTAINER + JsonTreeAccessors.text(container, "name"), forbidden);
         }
         return forbidden.isEmpty()
                 ? Optional.empty()
@@ -39,7 +39,7 @@ final class SeccompChecks {
     }
 
     private static void note(JsonNode annotations, String key, Set<String> forbidden) {
-        String value = JsonTree.text(annotations, key);
+        String value = JsonTreeAccessors.text(annotations, key);
         boolean allowed =
                 value.equals("runtime/default") || value.equals("docker/default") || value.startsWith("localhost/");
         if (annotations.has(key) && !allowed) {
@@ -80,7 +80,7 @@ final class SeccompChecks {
 
     private static boolean forbidden(JsonNode context, Set<String> types) {
         JsonNode profile = context.path(PROFILE);
-        String type = JsonTree.text(profile, "type");
+        String type = JsonTreeAccessors.text(profile, "type");
         boolean bad = profile.isObject() && !type.equals("RuntimeDefault") && !type.equals("Localhost");
         if (bad) {
             types.add(type);

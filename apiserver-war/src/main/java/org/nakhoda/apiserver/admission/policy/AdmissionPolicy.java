@@ -2,7 +2,7 @@ package org.nakhoda.apiserver.admission.policy;
 
 import java.util.Optional;
 import java.util.function.Function;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.apiserver.admission.MatchCriteria;
 import org.nakhoda.apiserver.admission.ObjectKind;
@@ -41,7 +41,7 @@ final class AdmissionPolicy<P> {
     }
 
     boolean ignoresFailure() {
-        return JsonTree.text(spec, "failurePolicy").equals("Ignore");
+        return JsonTreeAccessors.text(spec, "failurePolicy").equals("Ignore");
     }
 
     /** Empty if the policy has no parameters. */
@@ -50,12 +50,12 @@ final class AdmissionPolicy<P> {
         if (!kind.isObject()) {
             return Optional.empty();
         }
-        String apiVersion = JsonTree.text(kind, "apiVersion");
+        String apiVersion = JsonTreeAccessors.text(kind, "apiVersion");
         int slash = apiVersion.indexOf('/');
         return Optional.of(new ObjectKind(
                 slash < 0 ? "" : apiVersion.substring(0, slash),
                 apiVersion.substring(slash + 1),
-                JsonTree.text(kind, "kind")));
+                JsonTreeAccessors.text(kind, "kind")));
     }
 
     /** Two requests that come first compile both; it does no harm. */

@@ -1,6 +1,6 @@
 package org.nakhoda.apiserver.admission.policy;
 
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.validation.FieldErrors;
@@ -55,7 +55,7 @@ public final class ExpressionValidator implements AdmissionPlugin {
 
     private static void webhooks(AdmissionRequest request, CompileErrorListener faults) {
         int index = 0;
-        for (ObjectNode webhook : JsonTree.objects(request.object(), "webhooks")) {
+        for (ObjectNode webhook : JsonTreeAccessors.objects(request.object(), "webhooks")) {
             FieldPath path = FieldPath.of("webhooks").index(index++);
             if (!webhook.path("matchConditions").equals(before(request.old(), webhook))) {
                 MatchConditions.ofWebhook(webhook, path, faults);
@@ -65,8 +65,8 @@ public final class ExpressionValidator implements AdmissionPlugin {
 
     private static JsonNode before(ObjectNode old, ObjectNode webhook) {
         if (old != null) {
-            for (ObjectNode candidate : JsonTree.objects(old, "webhooks")) {
-                if (JsonTree.text(candidate, "name").equals(JsonTree.text(webhook, "name"))) {
+            for (ObjectNode candidate : JsonTreeAccessors.objects(old, "webhooks")) {
+                if (JsonTreeAccessors.text(candidate, "name").equals(JsonTreeAccessors.text(webhook, "name"))) {
                     return candidate.path("matchConditions");
                 }
             }

@@ -2,7 +2,7 @@ package org.nakhoda.apiserver.admission.policy;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.cel.AdmissionCelEnvironment;
 import org.nakhoda.api.cel.AdmissionCelEnvironment.Dialect;
 import org.nakhoda.api.cel.AdmissionCelEnvironment.Result;
@@ -33,7 +33,7 @@ public record MatchConditions(List<AdmissionExpression> conditions) {
     static MatchConditions of(JsonNode parent, PolicyCompiler compiler, FieldPath path) {
         List<AdmissionExpression> conditions = new ArrayList<>();
         int index = 0;
-        for (ObjectNode condition : JsonTree.objects(parent, FIELD)) {
+        for (ObjectNode condition : JsonTreeAccessors.objects(parent, FIELD)) {
             conditions.add(compiler.compile(
                     condition, "expression", Result.BOOL, path.child(FIELD).index(index++)));
         }

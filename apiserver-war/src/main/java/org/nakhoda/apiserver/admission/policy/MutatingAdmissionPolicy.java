@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.nakhoda.api.catalogue.Catalogue;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.cel.PolicyActivation;
 import org.nakhoda.apiserver.admission.AdmissionAttributes;
@@ -157,7 +157,7 @@ public final class MutatingAdmissionPolicy implements AdmissionPlugin {
             for (Mutation mutation : mutations.list()) {
                 mutate(mutation, seen, activation(mutations, seen, params));
             }
-            if (JsonTree.text(policy.spec(), "reinvocationPolicy").equals("IfNeeded")) {
+            if (JsonTreeAccessors.text(policy.spec(), "reinvocationPolicy").equals("IfNeeded")) {
                 calls.repeatable(key);
             }
         }

@@ -3,7 +3,7 @@ package org.nakhoda.apiserver.admission.policy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.cel.AdmissionCelEnvironment.Dialect;
 import org.nakhoda.api.cel.AdmissionCelEnvironment.Result;
 import org.nakhoda.api.cel.AdmissionExpression;
@@ -14,7 +14,7 @@ import org.nakhoda.api.fieldmanager.StructuralMerge;
 import org.nakhoda.api.patch.JsonPatch;
 import org.nakhoda.api.patch.PatchException;
 import org.nakhoda.api.schema.Schema;
-import org.nakhoda.api.schema.SchemaConformance;
+import org.nakhoda.api.schema.SchemaConformanceResult;
 import org.nakhoda.api.validation.FieldPath;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -61,9 +61,9 @@ record MutatingPolicyEvaluator(
         Map<String, AdmissionExpression> variables = compiler.variables(spec, SPEC);
         List<Mutation> mutations = new ArrayList<>();
         int index = 0;
-        for (ObjectNode stated : JsonTree.objects(spec, "mutations")) {
+        for (ObjectNode stated : JsonTreeAccessors.objects(spec, "mutations")) {
             FieldPath path = SPEC.child("mutations").index(index++);
-            boolean merges = JsonTree.text(stated, "patchType").equals("ApplyConfiguration");
+            boolean merges = JsonTreeAccessors.text(stated, "patchType").equals("ApplyConfiguration");
             String field = merges ? "applyConfiguration" : "jsonPatch";
             if (stated.path(field).isObject()) {
                 Result result = merges ? Result.OBJECT : Result.JSON_PATCH;
@@ -79,7 +79,7 @@ record MutatingPolicyEvaluator(
             throw new MutationFault("unsupported return type from ApplyConfiguration expression");
         }
         if (schema != null) {
-            SchemaConformance conformance = SchemaConformance.check(schema, configuration);
+            SchemaConformanceResult conformance = SchemaConformanceResult.check(schema, configuration);
             if (!conformance.unknownFields().isEmpty()) {
                 throw new MutationFault("error applying patch: failed to convert patch object to typed object: ."
                         + conformance.unknownFields().get(0) + ": field not declared in schema");

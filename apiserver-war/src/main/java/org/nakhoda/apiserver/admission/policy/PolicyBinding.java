@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.apiserver.admission.MatchCriteria;
 import org.nakhoda.db.store.StoredObject;
@@ -46,7 +46,7 @@ record PolicyBinding(
         JsonNode match = spec.path("matchResources");
         return new PolicyBinding(
                 stored.key().name(),
-                JsonTree.text(spec, "policyName"),
+                JsonTreeAccessors.text(spec, "policyName"),
                 match.isObject() ? Optional.of(MatchCriteria.ofPolicy(match)) : Optional.empty(),
                 spec.path("paramRef"),
                 List.copyOf(actions));

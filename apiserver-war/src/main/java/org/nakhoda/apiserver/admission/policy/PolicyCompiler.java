@@ -2,7 +2,7 @@ package org.nakhoda.apiserver.admission.policy;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.cel.AdmissionCelEnvironment;
 import org.nakhoda.api.cel.AdmissionCelEnvironment.Dialect;
 import org.nakhoda.api.cel.AdmissionCelEnvironment.Result;
@@ -33,7 +33,7 @@ final class PolicyCompiler {
     }
 
     AdmissionExpression compile(JsonNode parent, String field, Result result, boolean authorizer, FieldPath path) {
-        String text = JsonTree.text(parent, field);
+        String text = JsonTreeAccessors.text(parent, field);
         try {
             return language.compile(text, result, authorizer);
         } catch (ExpressionException e) {
@@ -46,8 +46,8 @@ final class PolicyCompiler {
     Map<String, AdmissionExpression> variables(JsonNode spec, FieldPath path) {
         Map<String, AdmissionExpression> variables = new LinkedHashMap<>();
         int index = 0;
-        for (ObjectNode variable : JsonTree.objects(spec, "variables")) {
-            String name = JsonTree.text(variable, "name");
+        for (ObjectNode variable : JsonTreeAccessors.objects(spec, "variables")) {
+            String name = JsonTreeAccessors.text(variable, "name");
             AdmissionExpression expression = compile(
                     variable, "expression", Result.ANY, path.child("variables").index(index++));
             language.declare(name, expression);

@@ -3,7 +3,7 @@ package org.nakhoda.apiserver.admission.policy;
 import java.util.Optional;
 import java.util.Set;
 import org.nakhoda.api.catalogue.Catalogue;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
@@ -61,7 +61,8 @@ public final class PolicyParameterAuthorizer implements AdmissionPlugin {
                         request,
                         "user " + request.user().name()
                                 + " must have \"get\" permission on all objects of the referenced paramKind (kind="
-                                + JsonTree.text(kind, "kind") + ", apiVersion=" + JsonTree.text(kind, "apiVersion")
+                                + JsonTreeAccessors.text(kind, "kind") + ", apiVersion="
+                                + JsonTreeAccessors.text(kind, "apiVersion")
                                 + ")");
             }
         } else if (spec.path("paramRef").isObject()
@@ -73,15 +74,15 @@ public final class PolicyParameterAuthorizer implements AdmissionPlugin {
 
     private void binding(AdmissionRequest request, JsonNode spec) {
         String policies = request.type().resource().resource().replace("policybindings", "policies");
-        JsonNode kind = store.get(
-                        new ResourceKey(new GroupResource(GROUP, policies), "", JsonTree.text(spec, "policyName")))
+        JsonNode kind = store.get(new ResourceKey(
+                        new GroupResource(GROUP, policies), "", JsonTreeAccessors.text(spec, "policyName")))
                 .map(policy -> Json.parse(policy.json()).path("spec").path("paramKind"))
                 .filter(JsonNode::isObject)
                 .orElse(ANY_KIND);
         JsonNode reference = spec.path("paramRef");
-        String name = JsonTree.text(reference, "name");
+        String name = JsonTreeAccessors.text(reference, "name");
         String verb = name.isEmpty() ? "list" : "get";
-        if (!mayRead(request, kind, JsonTree.text(reference, "namespace"), name, verb)) {
+        if (!mayRead(request, kind, JsonTreeAccessors.text(reference, "namespace"), name, verb)) {
             throw refused(
                     request,
                     "user " + request.user().name() + " does not have \"" + verb
@@ -90,11 +91,11 @@ public final class PolicyParameterAuthorizer implements AdmissionPlugin {
     }
 
     private boolean mayRead(AdmissionRequest request, JsonNode kind, String namespace, String name, String verb) {
-        String apiVersion = JsonTree.text(kind, "apiVersion");
+        String apiVersion = JsonTreeAccessors.text(kind, "apiVersion");
         int slash = apiVersion.indexOf('/');
         String group = slash < 0 ? "" : apiVersion.substring(0, slash);
         String version = apiVersion.substring(slash + 1);
-        Optional<ResourceType> type = catalogue.byKind(group, version, JsonTree.text(kind, "kind"));
+        Optional<ResourceType> type = catalogue.byKind(group, version, JsonTreeAccessors.text(kind, "kind"));
         String resource = type.map(known -> known.resource().resource()).orElse("*");
         return authorizer
                 .authorize(

@@ -6,7 +6,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.nakhoda.api.catalogue.Catalogue;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.selector.LabelSelector;
@@ -67,14 +67,14 @@ final class PolicyParameterResolver {
         String place = namespace(type.get(), reference, namespace);
         List<JsonNode> found = find(type.get(), reference, place);
         if (found.isEmpty()
-                && JsonTree.text(reference, "parameterNotFoundAction").equals("Deny")) {
+                && JsonTreeAccessors.text(reference, "parameterNotFoundAction").equals("Deny")) {
             throw new ConfigurationFault("no params found for policy binding with `Deny` parameterNotFoundAction");
         }
         return found;
     }
 
     private static String namespace(ResourceType type, JsonNode reference, String requested) throws ConfigurationFault {
-        String stated = JsonTree.text(reference, "namespace");
+        String stated = JsonTreeAccessors.text(reference, "namespace");
         if (!type.namespaced()) {
             if (!stated.isEmpty()) {
                 throw new ConfigurationFault(
@@ -91,7 +91,7 @@ final class PolicyParameterResolver {
     }
 
     private List<JsonNode> find(ResourceType type, JsonNode reference, String namespace) {
-        String name = JsonTree.text(reference, "name");
+        String name = JsonTreeAccessors.text(reference, "name");
         if (!name.isEmpty()) {
             return store.get(new ResourceKey(type.storageResource(), namespace, name))
                     .map(stored -> Arrays.<JsonNode>asList(StoredShape.tree(type, stored.json())))

@@ -3,7 +3,7 @@ package org.nakhoda.apiserver.admission.policy;
 import java.util.List;
 import java.util.concurrent.Executor;
 import org.nakhoda.api.catalogue.Catalogue;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.apiserver.background.BackgroundLoop;
@@ -51,7 +51,7 @@ public final class PolicyStatusUpdater implements AutoCloseable {
     private void bring(StoredObject stored) {
         ObjectNode policy = (ObjectNode) Json.parse(stored.json());
         JsonNode generation = policy.path("metadata").path("generation");
-        ObjectNode status = JsonTree.child(policy, "status");
+        ObjectNode status = JsonTreeAccessors.child(policy, "status");
         if (status.path("observedGeneration").asLong(-1) == generation.asLong(0)) {
             return;
         }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.nakhoda.api.catalogue.Catalogue;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.cel.AdmissionCelEnvironment;
 import org.nakhoda.api.cel.AdmissionCelEnvironment.Result;
@@ -39,10 +39,10 @@ final class PolicyTypeChecker {
         }
         ArrayNode warnings = Json.array();
         int index = 0;
-        for (ObjectNode validation : JsonTree.objects(spec, "validations")) {
+        for (ObjectNode validation : JsonTreeAccessors.objects(spec, "validations")) {
             String path = "spec.validations[" + index++ + "].";
             for (String field : List.of("expression", "messageExpression")) {
-                String text = JsonTree.text(validation, field);
+                String text = JsonTreeAccessors.text(validation, field);
                 if (!text.isBlank()) {
                     warn(path + field, text, languages, warnings);
                 }
@@ -68,10 +68,11 @@ final class PolicyTypeChecker {
     private AdmissionCelEnvironment language(JsonNode spec, ResourceType type) {
         AdmissionCelEnvironment language = AdmissionCelEnvironment.about(
                 type.schema(), spec.path("paramKind").isObject(), paramSchema(spec.path("paramKind")));
-        for (ObjectNode variable : JsonTree.objects(spec, "variables")) {
-            String name = JsonTree.text(variable, "name");
+        for (ObjectNode variable : JsonTreeAccessors.objects(spec, "variables")) {
+            String name = JsonTreeAccessors.text(variable, "name");
             try {
-                language.declare(name, language.compile(JsonTree.text(variable, "expression"), Result.ANY, true));
+                language.declare(
+                        name, language.compile(JsonTreeAccessors.text(variable, "expression"), Result.ANY, true));
             } catch (ExpressionException e) {
                 language.declare(name);
             }
@@ -80,19 +81,19 @@ final class PolicyTypeChecker {
     }
 
     private Optional<Schema> paramSchema(JsonNode kind) {
-        String apiVersion = JsonTree.text(kind, "apiVersion");
+        String apiVersion = JsonTreeAccessors.text(kind, "apiVersion");
         int slash = apiVersion.indexOf('/');
         return catalogue
                 .byKind(
                         slash < 0 ? "" : apiVersion.substring(0, slash),
                         apiVersion.substring(slash + 1),
-                        JsonTree.text(kind, "kind"))
+                        JsonTreeAccessors.text(kind, "kind"))
                 .map(ResourceType::schema);
     }
 
     private List<ResourceType> kinds(JsonNode match) {
         List<ResourceType> kinds = new ArrayList<>();
-        for (ObjectNode rule : JsonTree.objects(match, "resourceRules")) {
+        for (ObjectNode rule : JsonTreeAccessors.objects(match, "resourceRules")) {
             for (JsonNode group : rule.path("apiGroups")) {
                 for (JsonNode version : rule.path("apiVersions")) {
                     for (JsonNode resource : rule.path("resources")) {

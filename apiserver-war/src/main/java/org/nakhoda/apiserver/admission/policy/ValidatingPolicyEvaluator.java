@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.cel.AdmissionCelEnvironment.Dialect;
 import org.nakhoda.api.cel.AdmissionCelEnvironment.Result;
 import org.nakhoda.api.cel.AdmissionExpression;
@@ -54,21 +54,21 @@ record ValidatingPolicyEvaluator(
         Map<String, AdmissionExpression> variables = compiler.variables(spec, SPEC);
         List<Validation> validations = new ArrayList<>();
         int index = 0;
-        for (ObjectNode stated : JsonTree.objects(spec, "validations")) {
+        for (ObjectNode stated : JsonTreeAccessors.objects(spec, "validations")) {
             FieldPath path = SPEC.child("validations").index(index++);
             AdmissionExpression expression = compiler.compile(stated, "expression", Result.BOOL, path);
             Optional<AdmissionExpression> message =
-                    JsonTree.text(stated, "messageExpression").isBlank()
+                    JsonTreeAccessors.text(stated, "messageExpression").isBlank()
                             ? Optional.empty()
                             : Optional.of(compiler.compile(stated, "messageExpression", Result.STRING, false, path));
             validations.add(new Validation(expression, message, stated));
         }
         List<Annotation> annotations = new ArrayList<>();
         index = 0;
-        for (ObjectNode stated : JsonTree.objects(spec, "auditAnnotations")) {
+        for (ObjectNode stated : JsonTreeAccessors.objects(spec, "auditAnnotations")) {
             FieldPath path = SPEC.child("auditAnnotations").index(index++);
             annotations.add(new Annotation(
-                    JsonTree.text(stated, "key"),
+                    JsonTreeAccessors.text(stated, "key"),
                     compiler.compile(stated, "valueExpression", Result.STRING_OR_NULL, path)));
         }
         return new ValidatingPolicyEvaluator(conditions, variables, List.copyOf(validations), List.copyOf(annotations));
@@ -105,7 +105,7 @@ record ValidatingPolicyEvaluator(
     }
 
     private static String reason(Validation validation) {
-        String reason = JsonTree.text(validation.stated(), "reason");
+        String reason = JsonTreeAccessors.text(validation.stated(), "reason");
         return reason.isEmpty() ? "Invalid" : reason;
     }
 
@@ -121,7 +121,7 @@ record ValidatingPolicyEvaluator(
                 // a message that cannot be computed is worded as if there were none
             }
         }
-        String stated = JsonTree.text(validation.stated(), "message").strip();
+        String stated = JsonTreeAccessors.text(validation.stated(), "message").strip();
         return stated.isEmpty()
                 ? "failed expression: " + validation.expression().text().strip()
                 : stated;

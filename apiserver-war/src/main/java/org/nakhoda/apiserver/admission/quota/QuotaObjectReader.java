@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
@@ -55,7 +55,7 @@ final class QuotaObjectReader implements RelatedObjects {
     /** Writes what is used by now, unless somebody else has written the quota since it was read. */
     CompletableFuture<WriteOutcome> write(Read read, Quota quota) {
         ObjectNode changed = read.tree.deepCopy();
-        JsonTree.child(changed, "status").set("used", quota.used().toJson());
+        JsonTreeAccessors.child(changed, "status").set("used", quota.used().toJson());
         return store.commit(new Write.Update(
                 read.stored.key(),
                 read.stored.revision(),

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.ColumnFactories;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.quantity.Quantity;
 
 /**
@@ -19,7 +19,7 @@ import org.nakhoda.api.quantity.Quantity;
  * @param second decides among equal amounts
  */
 record CellOrder(Sort sort, double amount, double second, String text) implements Comparable<CellOrder> {
-    private static final Set<String> NOTHING = Set.of("", Columns.NONE, Columns.UNKNOWN, "<unset>");
+    private static final Set<String> NOTHING = Set.of("", ColumnFactories.NONE, ColumnFactories.UNKNOWN, "<unset>");
     private static final Pattern FRACTION = Pattern.compile("(\\d{1,15})/(\\d{1,15})");
     private static final Pattern COUNT_AND_AGE = Pattern.compile("(\\d{1,15}) \\((\\w+) ago\\)");
     private static final Pattern QUANTITY = Pattern.compile("-?\\d{1,19}(\\.\\d{1,9})?([KMGTPE]i|[numkMGTPE])?");
@@ -41,7 +41,7 @@ record CellOrder(Sort sort, double amount, double second, String text) implement
     }
 
     private static boolean isSurelyAnAge(TableCell cell) {
-        String text = JsonTree.scalar(cell.value());
+        String text = JsonTreeAccessors.scalar(cell.value());
         return cell.since() != null
                 ? text.isEmpty()
                 : beginsAsNumber(text)
@@ -56,7 +56,7 @@ record CellOrder(Sort sort, double amount, double second, String text) implement
         if (cell.since() != null && cell.value().asString().isEmpty()) {
             return amount(Duration.between(cell.since(), now).toSeconds(), 0);
         }
-        String text = JsonTree.scalar(cell.at(now));
+        String text = JsonTreeAccessors.scalar(cell.at(now));
         if (NOTHING.contains(text)) {
             return new CellOrder(Sort.NOTHING, 0, 0, "");
         }

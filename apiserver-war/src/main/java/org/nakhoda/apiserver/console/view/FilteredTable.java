@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import org.nakhoda.api.catalogue.Column;
-import org.nakhoda.api.catalogue.Columns;
+import org.nakhoda.api.catalogue.ColumnFactories;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import tools.jackson.databind.JsonNode;
@@ -18,7 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 record FilteredTable(JsonNode columns, List<TableRow> rows) {
     /** Of a kind that declares none. */
-    static final List<Column> PLAIN = List.of(Columns.NAME, Columns.AGE);
+    static final List<Column> PLAIN = List.of(ColumnFactories.NAME, ColumnFactories.AGE);
 
     static ArrayNode definitions(List<Column> columns) {
         ArrayNode definitions = Json.array();

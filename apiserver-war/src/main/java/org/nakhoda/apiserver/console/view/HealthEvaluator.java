@@ -2,8 +2,8 @@ package org.nakhoda.apiserver.console.view;
 
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.ColumnFactories;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.meta.GroupResource;
 import tools.jackson.databind.JsonNode;
 
@@ -14,9 +14,9 @@ final class HealthEvaluator {
     private HealthEvaluator() {}
 
     static HealthStatus of(GroupResource resource, JsonNode object) {
-        String deleted = JsonTree.text(object, "metadata", "deletionTimestamp");
+        String deleted = JsonTreeAccessors.text(object, "metadata", "deletionTimestamp");
         if (!deleted.isEmpty()) {
-            String finalizers = Columns.joined(object.path("metadata").path("finalizers"));
+            String finalizers = ColumnFactories.joined(object.path("metadata").path("finalizers"));
             return new HealthStatus(
                     HealthState.BUSY, "Terminating", finalizers.isEmpty() ? "" : "waiting for " + finalizers, deleted);
         }
@@ -55,31 +55,32 @@ final class HealthEvaluator {
         return stated.firstTrue("MemoryPressure", "DiskPressure", "PIDPressure", "NetworkUnavailable")
                 .map(type -> stated.verdict(HealthState.FAILING, type).called(type))
                 .orElse(
-                        JsonTree.flag(node.path("spec"), "unschedulable")
+                        JsonTreeAccessors.flag(node.path("spec"), "unschedulable")
                                 ? new HealthStatus(HealthState.IDLE, "Cordoned")
                                 : HealthStatus.OK);
     }
 
     private static HealthStatus volume(JsonNode status) {
-        String phase = JsonTree.text(status, "phase");
+        String phase = JsonTreeAccessors.text(status, "phase");
         return switch (phase) {
             case "Bound" -> HealthStatus.OK;
             case "Available", "Released" -> new HealthStatus(HealthState.IDLE, phase);
-            case "Lost", "Failed" -> new HealthStatus(HealthState.FAILING, phase, JsonTree.text(status, "message"), "");
+            case "Lost", "Failed" ->
+                new HealthStatus(HealthState.FAILING, phase, JsonTreeAccessors.text(status, "message"), "");
             default -> PENDING;
         };
     }
 
     private static HealthStatus service(JsonNode service) {
-        if (!JsonTree.text(service, "spec", "type").equals("LoadBalancer")) {
+        if (!JsonTreeAccessors.text(service, "spec", "type").equals("LoadBalancer")) {
             return HealthStatus.NONE;
         }
         return service.at("/status/loadBalancer/ingress").isEmpty() ? PENDING : HealthStatus.OK;
     }
 
     private static HealthStatus event(JsonNode event) {
-        return JsonTree.text(event, "type").equals("Warning")
-                ? new HealthStatus(HealthState.FAILING, JsonTree.text(event, "reason"))
+        return JsonTreeAccessors.text(event, "type").equals("Warning")
+                ? new HealthStatus(HealthState.FAILING, JsonTreeAccessors.text(event, "reason"))
                 : HealthStatus.OK;
     }
 
@@ -87,13 +88,14 @@ final class HealthEvaluator {
         if (stated.isFalse("AbleToScale")) {
             return stated.verdict(HealthState.FAILING, "AbleToScale");
         }
-        boolean off = JsonTree.text(stated.get("ScalingActive"), "reason").equals("ScalingDisabled");
+        boolean off =
+                JsonTreeAccessors.text(stated.get("ScalingActive"), "reason").equals("ScalingDisabled");
         return off ? stated.verdict(HealthState.IDLE, "ScalingActive") : byCondition(stated, "ScalingActive");
     }
 
     private static HealthStatus budget(JsonNode status) {
-        long healthy = JsonTree.number(status, "currentHealthy", 0);
-        long needed = JsonTree.number(status, "desiredHealthy", 0);
+        long healthy = JsonTreeAccessors.number(status, "currentHealthy", 0);
+        long needed = JsonTreeAccessors.number(status, "desiredHealthy", 0);
         return healthy < needed
                 ? new HealthStatus(HealthState.FAILING, healthy + "/" + needed + " healthy")
                 : HealthStatus.OK;
@@ -106,11 +108,11 @@ final class HealthEvaluator {
     }
 
     private static HealthStatus master(JsonNode status) {
-        String trouble = JsonTree.text(status, "trouble");
+        String trouble = JsonTreeAccessors.text(status, "trouble");
         if (!trouble.isEmpty()) {
             return new HealthStatus(HealthState.FAILING, "Trouble", trouble, "");
         }
-        return JsonTree.text(status, "role").equals("Learner")
+        return JsonTreeAccessors.text(status, "role").equals("Learner")
                 ? new HealthStatus(HealthState.BUSY, "Learner")
                 : HealthStatus.OK;
     }
@@ -120,7 +122,7 @@ final class HealthEvaluator {
         Optional<String> main = Stream.of("Ready", "Available")
                 .filter(type -> !stated.get(type).isMissingNode())
                 .findFirst();
-        if (main.isPresent() && JsonTree.flag(object.path("spec"), "suspend")) {
+        if (main.isPresent() && JsonTreeAccessors.flag(object.path("spec"), "suspend")) {
             return new HealthStatus(HealthState.IDLE, "Suspended");
         }
         Optional<String> bad = stated.firstTrue("Stalled", "Failed", "Degraded");
@@ -130,7 +132,7 @@ final class HealthEvaluator {
         if (main.isEmpty()) {
             return HealthStatus.NONE;
         }
-        long generation = JsonTree.number(object.path("metadata"), "generation", 0);
+        long generation = JsonTreeAccessors.number(object.path("metadata"), "generation", 0);
         JsonNode observed = stated.get(main.get()).has("observedGeneration")
                 ? stated.get(main.get()).path("observedGeneration")
                 : object.path("status").path("observedGeneration");

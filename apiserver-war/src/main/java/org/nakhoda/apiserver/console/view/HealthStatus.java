@@ -1,6 +1,6 @@
 package org.nakhoda.apiserver.console.view;
 
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -22,12 +22,12 @@ record HealthStatus(HealthState health, String reason, String message, String si
 
     /** In the words of a condition, or of a container's state. */
     static HealthStatus by(HealthState health, JsonNode condition, String unlessItSays) {
-        String reason = JsonTree.text(condition, "reason");
+        String reason = JsonTreeAccessors.text(condition, "reason");
         return new HealthStatus(
                 health,
                 reason.isEmpty() ? unlessItSays : reason,
-                JsonTree.text(condition, "message"),
-                JsonTree.text(condition, "lastTransitionTime"));
+                JsonTreeAccessors.text(condition, "message"),
+                JsonTreeAccessors.text(condition, "lastTransitionTime"));
     }
 
     static HealthStatus partlyReady(long ready, long wanted) {

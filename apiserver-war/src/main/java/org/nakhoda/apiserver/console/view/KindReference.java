@@ -1,6 +1,6 @@
 package org.nakhoda.apiserver.console.view;
 
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ResourceType;
 import tools.jackson.databind.JsonNode;
 
@@ -12,12 +12,12 @@ import tools.jackson.databind.JsonNode;
 record KindReference(String group, String kind, String name, String uid) {
 
     static KindReference of(JsonNode reference) {
-        String apiVersion = JsonTree.text(reference, "apiVersion");
+        String apiVersion = JsonTreeAccessors.text(reference, "apiVersion");
         return new KindReference(
                 apiVersion.substring(0, Math.max(0, apiVersion.indexOf('/'))),
-                JsonTree.text(reference, "kind"),
-                JsonTree.text(reference, "name"),
-                JsonTree.text(reference, "uid"));
+                JsonTreeAccessors.text(reference, "kind"),
+                JsonTreeAccessors.text(reference, "name"),
+                JsonTreeAccessors.text(reference, "uid"));
     }
 
     boolean isOf(ResourceType type) {

@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.core.PodReferences;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
@@ -21,7 +21,7 @@ record ObjectLink(GroupResource resource, String namespace, String name, boolean
 
     /** What an object of this resource names. */
     static List<ObjectLink> of(GroupResource resource, JsonNode object) {
-        String namespace = JsonTree.text(object, "metadata", "namespace");
+        String namespace = JsonTreeAccessors.text(object, "metadata", "namespace");
         JsonNode spec = object.path("spec");
         List<ObjectLink> links = new ArrayList<>();
         if (resource.equals(WellKnownKinds.PODS)) {
@@ -31,18 +31,21 @@ record ObjectLink(GroupResource resource, String namespace, String name, boolean
             // the claims of ephemeral volumes are named after pods, and a template has no name
             links.removeIf(link -> link.name.startsWith("-"));
         } else if (resource.equals(WellKnownKinds.CLAIMS)) {
-            links.add(needed(WellKnownKinds.VOLUMES, "", JsonTree.text(spec, "volumeName")));
+            links.add(needed(WellKnownKinds.VOLUMES, "", JsonTreeAccessors.text(spec, "volumeName")));
         } else if (resource.equals(WellKnownKinds.VOLUMES)) {
             JsonNode claim = spec.path("claimRef");
             links.add(new ObjectLink(
-                    WellKnownKinds.CLAIMS, JsonTree.text(claim, "namespace"), JsonTree.text(claim, "name"), true));
+                    WellKnownKinds.CLAIMS,
+                    JsonTreeAccessors.text(claim, "namespace"),
+                    JsonTreeAccessors.text(claim, "name"),
+                    true));
         } else if (resource.equals(WellKnownKinds.INGRESSES)) {
             spec.findValues("service")
-                    .forEach(service ->
-                            links.add(needed(WellKnownKinds.SERVICES, namespace, JsonTree.text(service, "name"))));
+                    .forEach(service -> links.add(
+                            needed(WellKnownKinds.SERVICES, namespace, JsonTreeAccessors.text(service, "name"))));
             spec.path("tls")
-                    .forEach(tls ->
-                            links.add(needed(WellKnownKinds.SECRETS, namespace, JsonTree.text(tls, "secretName"))));
+                    .forEach(tls -> links.add(
+                            needed(WellKnownKinds.SECRETS, namespace, JsonTreeAccessors.text(tls, "secretName"))));
         }
         return links.stream().filter(link -> !link.name.isEmpty()).distinct().toList();
     }
@@ -52,8 +55,8 @@ record ObjectLink(GroupResource resource, String namespace, String name, boolean
         PodReferences references = PodReferences.of(pod);
         Set<String> optional = new HashSet<>();
         for (JsonNode source : spec.findParents("optional")) {
-            if (JsonTree.flag(source, "optional")) {
-                optional.add(JsonTree.text(source, source.has("secretName") ? "secretName" : "name"));
+            if (JsonTreeAccessors.flag(source, "optional")) {
+                optional.add(JsonTreeAccessors.text(source, source.has("secretName") ? "secretName" : "name"));
             }
         }
         new TreeSet<>(references.claims()).forEach(name -> links.add(needed(WellKnownKinds.CLAIMS, namespace, name)));
@@ -63,9 +66,9 @@ record ObjectLink(GroupResource resource, String namespace, String name, boolean
         new TreeSet<>(references.secrets())
                 .forEach(name ->
                         links.add(new ObjectLink(WellKnownKinds.SECRETS, namespace, name, optional.contains(name))));
-        String account = JsonTree.text(spec, "serviceAccountName");
+        String account = JsonTreeAccessors.text(spec, "serviceAccountName");
         links.add(needed(WellKnownKinds.ACCOUNTS, namespace, account.isEmpty() ? "default" : account));
-        links.add(needed(WellKnownKinds.NODES, "", JsonTree.text(spec, "nodeName")));
+        links.add(needed(WellKnownKinds.NODES, "", JsonTreeAccessors.text(spec, "nodeName")));
     }
 
     private static ObjectLink needed(GroupResource resource, String namespace, String name) {

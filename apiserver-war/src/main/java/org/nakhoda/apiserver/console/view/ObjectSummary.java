@@ -5,9 +5,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.meta.GroupResource;
-import org.nakhoda.api.pod.PodResources;
+import org.nakhoda.api.pod.EffectivePodResources;
 import org.nakhoda.api.quantity.ResourceList;
 import org.nakhoda.api.selector.LabelSelector;
 import tools.jackson.databind.JsonNode;
@@ -44,13 +44,13 @@ record ObjectSummary(
         boolean finished = pod && PodHealth.finished(object);
         ResourceList amounts = ResourceList.EMPTY;
         if (pod && !finished) {
-            amounts = PodResources.of(object).requests();
+            amounts = EffectivePodResources.of(object).requests();
         } else if (resource.equals(WellKnownKinds.NODES)) {
             amounts = ResourceList.of(object.path("status").path("allocatable"));
         }
         return new ObjectSummary(
                 HealthEvaluator.of(resource, object),
-                JsonTree.text(object, "metadata", "creationTimestamp"),
+                JsonTreeAccessors.text(object, "metadata", "creationTimestamp"),
                 owners(object),
                 finished,
                 amounts.has("cpu") ? amounts.get("cpu").milliValue() : 0,
@@ -79,8 +79,8 @@ record ObjectSummary(
 
     private static List<KindReference> owners(JsonNode object) {
         List<KindReference> owners = new ArrayList<>();
-        for (ObjectNode owner : JsonTree.objects(object.path("metadata"), "ownerReferences")) {
-            owners.add(JsonTree.flag(owner, "controller") ? 0 : owners.size(), KindReference.of(owner));
+        for (ObjectNode owner : JsonTreeAccessors.objects(object.path("metadata"), "ownerReferences")) {
+            owners.add(JsonTreeAccessors.flag(owner, "controller") ? 0 : owners.size(), KindReference.of(owner));
         }
         return List.copyOf(owners);
     }
@@ -92,15 +92,17 @@ record ObjectSummary(
         JsonNode spec = (WellKnownKinds.WORKLOADS.contains(resource) ? template(object) : object).path("spec");
         JsonNode status = object.path("status");
         List<String> terms = new ArrayList<>();
-        spec.path("containers").forEach(container -> terms.add(JsonTree.text(container, "image")));
-        spec.path("initContainers").forEach(container -> terms.add(JsonTree.text(container, "image")));
-        spec.path("clusterIPs").forEach(address -> terms.add(JsonTree.scalar(address)));
-        spec.path("externalIPs").forEach(address -> terms.add(JsonTree.scalar(address)));
-        spec.path("rules").forEach(rule -> terms.add(JsonTree.text(rule, "host")));
-        terms.add(JsonTree.text(status, "podIP"));
-        status.path("podIPs").forEach(address -> terms.add(JsonTree.text(address, "ip")));
-        status.path("addresses").forEach(address -> terms.add(JsonTree.text(address, "address")));
-        status.path("loadBalancer").path("ingress").forEach(address -> terms.add(JsonTree.text(address, "ip")));
+        spec.path("containers").forEach(container -> terms.add(JsonTreeAccessors.text(container, "image")));
+        spec.path("initContainers").forEach(container -> terms.add(JsonTreeAccessors.text(container, "image")));
+        spec.path("clusterIPs").forEach(address -> terms.add(JsonTreeAccessors.scalar(address)));
+        spec.path("externalIPs").forEach(address -> terms.add(JsonTreeAccessors.scalar(address)));
+        spec.path("rules").forEach(rule -> terms.add(JsonTreeAccessors.text(rule, "host")));
+        terms.add(JsonTreeAccessors.text(status, "podIP"));
+        status.path("podIPs").forEach(address -> terms.add(JsonTreeAccessors.text(address, "ip")));
+        status.path("addresses").forEach(address -> terms.add(JsonTreeAccessors.text(address, "address")));
+        status.path("loadBalancer")
+                .path("ingress")
+                .forEach(address -> terms.add(JsonTreeAccessors.text(address, "ip")));
         return terms.stream()
                 .filter(term -> !term.isEmpty())
                 .map(term -> term.toLowerCase(Locale.ROOT))
@@ -123,7 +125,7 @@ record ObjectSummary(
 
     static Map<String, String> texts(JsonNode map) {
         Map<String, String> texts = new HashMap<>();
-        map.properties().forEach(entry -> texts.put(entry.getKey(), JsonTree.scalar(entry.getValue())));
+        map.properties().forEach(entry -> texts.put(entry.getKey(), JsonTreeAccessors.scalar(entry.getValue())));
         return Map.copyOf(texts);
     }
 

@@ -2,7 +2,7 @@ package org.nakhoda.apiserver.console.view;
 
 import java.util.Optional;
 import java.util.Set;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -14,15 +14,15 @@ final class PodHealth {
     private PodHealth() {}
 
     static boolean finished(JsonNode pod) {
-        String phase = JsonTree.text(pod, "status", "phase");
+        String phase = JsonTreeAccessors.text(pod, "status", "phase");
         return phase.equals("Succeeded") || phase.equals("Failed");
     }
 
     static HealthStatus of(JsonNode pod) {
         JsonNode status = pod.path("status");
         StatusConditions stated = StatusConditions.in(pod);
-        String phase = JsonTree.text(status, "phase");
-        String unready = JsonTree.text(stated.get("Ready"), "lastTransitionTime");
+        String phase = JsonTreeAccessors.text(status, "phase");
+        String unready = JsonTreeAccessors.text(stated.get("Ready"), "lastTransitionTime");
         if (phase.equals("Succeeded")) {
             return new HealthStatus(HealthState.IDLE, "Completed");
         }
@@ -50,21 +50,21 @@ final class PodHealth {
     }
 
     private static Optional<HealthStatus> faultAmong(JsonNode containers) {
-        for (ObjectNode container : JsonTree.objects(containers)) {
+        for (ObjectNode container : JsonTreeAccessors.objects(containers)) {
             JsonNode state = container.path("state");
-            if (!STARTING.contains(JsonTree.text(state, "waiting", "reason"))) {
+            if (!STARTING.contains(JsonTreeAccessors.text(state, "waiting", "reason"))) {
                 return Optional.of(HealthStatus.by(HealthState.FAILING, state.path("waiting"), ""));
             }
             // one that has crashed is not well again before it is ready
-            boolean trying = state.has("running") && !JsonTree.flag(container, "ready");
+            boolean trying = state.has("running") && !JsonTreeAccessors.flag(container, "ready");
             JsonNode end = (trying ? container.path("lastState") : state).path("terminated");
-            long code = JsonTree.number(end, "exitCode", 0);
+            long code = JsonTreeAccessors.number(end, "exitCode", 0);
             if (code != 0) {
-                String reason = JsonTree.text(end, "reason");
+                String reason = JsonTreeAccessors.text(end, "reason");
                 return Optional.of(new HealthStatus(
                         HealthState.FAILING,
                         reason.isEmpty() ? "Error" : reason,
-                        "container " + JsonTree.text(container, "name") + " terminated with exit code " + code,
+                        "container " + JsonTreeAccessors.text(container, "name") + " terminated with exit code " + code,
                         ""));
             }
         }
@@ -81,7 +81,7 @@ final class PodHealth {
         }
         long ready = containers
                 .valueStream()
-                .filter(one -> JsonTree.flag(one, "ready"))
+                .filter(one -> JsonTreeAccessors.flag(one, "ready"))
                 .count();
         int all = pod.path("spec").path("containers").size();
         return ready < all ? HealthStatus.partlyReady(ready, all) : stated.verdict(HealthState.BUSY, "Ready");

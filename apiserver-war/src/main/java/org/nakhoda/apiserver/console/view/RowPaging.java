@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.status.ApiException;
 import tools.jackson.databind.JsonNode;
@@ -76,7 +76,7 @@ record RowPaging(List<String> words, Set<HealthState> healths, String sort, bool
     private Stream<TableRow> sorted(List<TableRow> rows, JsonNode columns, Instant now) {
         rows.sort(BY_NAME);
         List<String> names = columns.valueStream()
-                .map(column -> JsonTree.text(column, "name"))
+                .map(column -> JsonTreeAccessors.text(column, "name"))
                 .toList();
         int column = IntStream.range(0, names.size())
                 .filter(at -> names.get(at).equalsIgnoreCase(sort))

@@ -2,7 +2,7 @@ package org.nakhoda.apiserver.console.view;
 
 import java.util.Arrays;
 import java.util.Optional;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -16,8 +16,8 @@ record StatusConditions(JsonNode conditions) {
 
     /** Missing if there is none of that type. */
     JsonNode get(String type) {
-        for (ObjectNode condition : JsonTree.objects(conditions)) {
-            if (JsonTree.text(condition, "type").equals(type)) {
+        for (ObjectNode condition : JsonTreeAccessors.objects(conditions)) {
+            if (JsonTreeAccessors.text(condition, "type").equals(type)) {
                 return condition;
             }
         }
@@ -25,11 +25,11 @@ record StatusConditions(JsonNode conditions) {
     }
 
     boolean isTrue(String type) {
-        return JsonTree.text(get(type), "status").equals("True");
+        return JsonTreeAccessors.text(get(type), "status").equals("True");
     }
 
     boolean isFalse(String type) {
-        return JsonTree.text(get(type), "status").equals("False");
+        return JsonTreeAccessors.text(get(type), "status").equals("False");
     }
 
     Optional<String> firstTrue(String... types) {

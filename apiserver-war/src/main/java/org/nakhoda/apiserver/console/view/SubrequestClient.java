@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.metrics.MetricsKinds;
 import org.nakhoda.api.status.ApiException;
@@ -83,12 +83,12 @@ final class SubrequestClient {
         if (answer != null && response.status() == 200 && answer.isObject()) {
             return answer;
         }
-        if (answer != null && JsonTree.text(answer, "kind").equals("Status")) {
+        if (answer != null && JsonTreeAccessors.text(answer, "kind").equals("Status")) {
             throw ApiException.passedOn(
                     response.status(),
-                    JsonTree.text(answer, "reason"),
-                    JsonTree.text(answer, "message"),
-                    JsonTree.childOrNull(answer, "details"));
+                    JsonTreeAccessors.text(answer, "reason"),
+                    JsonTreeAccessors.text(answer, "message"),
+                    JsonTreeAccessors.childOrNull(answer, "details"));
         }
         throw unavailable("responded with status " + response.status() + " and no list");
     }

@@ -5,9 +5,9 @@ import java.time.Instant;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.nakhoda.api.catalogue.Column;
-import org.nakhoda.api.catalogue.Columns;
+import org.nakhoda.api.catalogue.ColumnFactories;
 import org.nakhoda.api.catalogue.HumanDuration;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.NullNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -58,11 +58,11 @@ record TableCell(JsonNode value, Instant since, String after) {
             since = since.minusSeconds(seconds);
             seconds = age.reset(text(column, object, since)).find() ? seconds(age.group()) : 0;
         }
-        return new TableCell(Columns.node(before), since, after);
+        return new TableCell(ColumnFactories.node(before), since, after);
     }
 
     private static String text(Column column, ObjectNode object, Instant time) {
-        return JsonTree.scalar(fixed(column.cell().of(object, time)).value);
+        return JsonTreeAccessors.scalar(fixed(column.cell().of(object, time)).value);
     }
 
     /** Of an age such as {@code 2d3h}; -1 if the text is none. */
@@ -94,6 +94,6 @@ record TableCell(JsonNode value, Instant since, String after) {
     JsonNode at(Instant now) {
         return since == null
                 ? value
-                : Columns.node(value.asString() + HumanDuration.of(Duration.between(since, now)) + after);
+                : ColumnFactories.node(value.asString() + HumanDuration.of(Duration.between(since, now)) + after);
     }
 }

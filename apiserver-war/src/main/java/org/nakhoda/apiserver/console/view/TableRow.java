@@ -3,7 +3,7 @@ package org.nakhoda.apiserver.console.view;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.json.Json;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -25,24 +25,24 @@ record TableRow(
 
     static TableRow of(JsonNode object, HealthStatus verdict, List<TableCell> cells) {
         JsonNode metadata = object.path("metadata");
-        String namespace = JsonTree.text(metadata, "namespace");
-        String name = JsonTree.text(metadata, "name");
+        String namespace = JsonTreeAccessors.text(metadata, "namespace");
+        String name = JsonTreeAccessors.text(metadata, "name");
         StringBuilder text = new StringBuilder(namespace).append('/').append(name);
         for (TableCell cell : cells) {
-            String shown = JsonTree.scalar(cell.value());
+            String shown = JsonTreeAccessors.scalar(cell.value());
             if (!shown.equals(name)) {
                 text.append(' ').append(shown);
             }
         }
-        metadata.path("labels")
-                .properties()
-                .forEach(label ->
-                        text.append(' ').append(label.getKey()).append('=').append(JsonTree.scalar(label.getValue())));
+        metadata.path("labels").properties().forEach(label -> text.append(' ')
+                .append(label.getKey())
+                .append('=')
+                .append(JsonTreeAccessors.scalar(label.getValue())));
         return new TableRow(
                 namespace,
                 name,
-                JsonTree.text(metadata, "uid"),
-                JsonTree.text(metadata, "creationTimestamp"),
+                JsonTreeAccessors.text(metadata, "uid"),
+                JsonTreeAccessors.text(metadata, "creationTimestamp"),
                 verdict,
                 cells,
                 text.toString().toLowerCase(Locale.ROOT));

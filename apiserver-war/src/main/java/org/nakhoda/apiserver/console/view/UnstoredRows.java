@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.nakhoda.api.catalogue.Catalogue;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
@@ -51,7 +51,7 @@ final class UnstoredRows {
                     rows.add(row(resource, row, columns.size()));
                 }
             } else {
-                JsonTree.objects(list, "items")
+                JsonTreeAccessors.objects(list, "items")
                         .forEach(item -> rows.add(FilteredTable.row(resource, FilteredTable.PLAIN, item, look.now())));
             }
         }
@@ -68,8 +68,8 @@ final class UnstoredRows {
                 .map(ResourceType::namespaced)
                 .or(() -> discovered(asked, version)
                         .valueStream()
-                        .filter(served -> JsonTree.text(served, "name").equals(resource.resource()))
-                        .map(served -> JsonTree.flag(served, "namespaced"))
+                        .filter(served -> JsonTreeAccessors.text(served, "name").equals(resource.resource()))
+                        .map(served -> JsonTreeAccessors.flag(served, "namespaced"))
                         .findFirst())
                 .orElseThrow(() -> ApiException.of(
                         Reason.NOT_FOUND,

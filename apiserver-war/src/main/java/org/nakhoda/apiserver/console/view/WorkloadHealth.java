@@ -2,8 +2,8 @@ package org.nakhoda.apiserver.console.view;
 
 import java.time.Instant;
 import java.util.Optional;
-import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.ColumnFactories;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import tools.jackson.databind.JsonNode;
 
 /** The health of what makes pods, by its own status. {@link AuthorizedStoreView#verdict} adds what its pods say. */
@@ -20,7 +20,7 @@ final class WorkloadHealth {
         }
         JsonNode status = deployment.path("status");
         HealthStatus verdict = ofReplicas(deployment, count(status, "updatedReplicas") < count(status, "replicas"));
-        boolean held = JsonTree.flag(deployment.path("spec"), "paused")
+        boolean held = JsonTreeAccessors.flag(deployment.path("spec"), "paused")
                 && (verdict.health() == HealthState.OK || verdict.equals(ROLLING));
         return held ? new HealthStatus(HealthState.IDLE, "Paused") : verdict;
     }
@@ -43,7 +43,7 @@ final class WorkloadHealth {
             return stated.verdict(HealthState.FAILING, "ReplicaFailure");
         }
         JsonNode status = workload.path("status");
-        long wanted = JsonTree.number(workload.path("spec"), "replicas", 1);
+        long wanted = JsonTreeAccessors.number(workload.path("spec"), "replicas", 1);
         long there = count(status, "replicas");
         long ready = count(status, "readyReplicas");
         if (wanted == 0 && there == 0) {
@@ -86,7 +86,7 @@ final class WorkloadHealth {
         if (stated.firstTrue("Complete", "SuccessCriteriaMet").isPresent()) {
             return new HealthStatus(HealthState.IDLE, "Completed");
         }
-        if (JsonTree.flag(job.path("spec"), "suspend")) {
+        if (JsonTreeAccessors.flag(job.path("spec"), "suspend")) {
             return SUSPENDED;
         }
         long active = count(status, "active");
@@ -97,12 +97,12 @@ final class WorkloadHealth {
     }
 
     static HealthStatus ofCronJob(JsonNode cron) {
-        if (JsonTree.flag(cron.path("spec"), "suspend")) {
+        if (JsonTreeAccessors.flag(cron.path("spec"), "suspend")) {
             return SUSPENDED;
         }
         JsonNode status = cron.path("status");
-        Instant began = Columns.instant(JsonTree.text(status, "lastScheduleTime"));
-        Instant succeeded = Columns.instant(JsonTree.text(status, "lastSuccessfulTime"));
+        Instant began = ColumnFactories.instant(JsonTreeAccessors.text(status, "lastScheduleTime"));
+        Instant succeeded = ColumnFactories.instant(JsonTreeAccessors.text(status, "lastSuccessfulTime"));
         if (began != null && status.path("active").isEmpty() && (succeeded == null || succeeded.isBefore(began))) {
             return new HealthStatus(HealthState.FAILING, "LastRunFailed").dated(began.toString());
         }
@@ -110,7 +110,8 @@ final class WorkloadHealth {
     }
 
     private static boolean rolls(JsonNode set) {
-        return !JsonTree.text(set.path("spec"), "updateStrategy", "type").equals("OnDelete");
+        return !JsonTreeAccessors.text(set.path("spec"), "updateStrategy", "type")
+                .equals("OnDelete");
     }
 
     private static boolean isObserved(JsonNode workload) {
@@ -118,6 +119,6 @@ final class WorkloadHealth {
     }
 
     private static long count(JsonNode parent, String field) {
-        return JsonTree.number(parent, field, 0);
+        return JsonTreeAccessors.number(parent, field, 0);
     }
 }

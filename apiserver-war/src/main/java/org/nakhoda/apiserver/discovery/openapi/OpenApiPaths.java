@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nakhoda.api.catalogue.Catalogue;
 import org.nakhoda.api.catalogue.ResourceType;
-import org.nakhoda.api.catalogue.Subresource;
+import org.nakhoda.api.catalogue.SubresourceDiscoveryInfo;
 import org.nakhoda.apiserver.request.representation.DeletionResponse;
 
 /** The paths and operations of a kind, in terms that both versions of OpenAPI are written from. */
@@ -34,7 +34,7 @@ final class OpenApiPaths {
         itemVariables.addAll(variables);
         paths.add(new Operation.Path(collection + "/{name}", itemVariables, itemOperations(type)));
         for (String name : type.subresources().stream().sorted().toList()) {
-            Subresource sub = Subresource.of(type, name);
+            SubresourceDiscoveryInfo sub = SubresourceDiscoveryInfo.of(type, name);
             paths.add(new Operation.Path(
                     collection + "/{name}/" + name, itemVariables, subresourceOperations(type, sub)));
             if (name.equals("proxy")) {
@@ -164,14 +164,14 @@ final class OpenApiPaths {
     }
 
     /** What is passed on is passed on whatever its method is. */
-    private static List<String> methods(Subresource sub) {
+    private static List<String> methods(SubresourceDiscoveryInfo sub) {
         return sub.name().equals("proxy")
                 ? Stream.concat(sub.verbs().stream(), Stream.of("head", "options"))
                         .toList()
                 : List.copyOf(sub.verbs());
     }
 
-    private List<Operation> subresourceOperations(ResourceType type, Subresource sub) {
+    private List<Operation> subresourceOperations(ResourceType type, SubresourceDiscoveryInfo sub) {
         String suffix = Character.toUpperCase(sub.name().charAt(0)) + sub.name().substring(1);
         Operation.Kind kind = new Operation.Kind(sub.group(), sub.version(), sub.kind());
         ResourceType body = sub.name().equals("log")

@@ -3,7 +3,7 @@ package org.nakhoda.apiserver.extension.customresource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
@@ -59,28 +59,28 @@ final class ConversionReview {
         } catch (JacksonException e) {
             throw new FailedConversionException("the response is not JSON: " + e.getOriginalMessage());
         }
-        if (!JsonTree.text(review, "kind").equals("ConversionReview")
-                || !JsonTree.text(review, "apiVersion").equals(apiVersion)) {
+        if (!JsonTreeAccessors.text(review, "kind").equals("ConversionReview")
+                || !JsonTreeAccessors.text(review, "apiVersion").equals(apiVersion)) {
             throw new FailedConversionException("expected webhook response of " + apiVersion
-                    + ", Kind=ConversionReview, got " + JsonTree.text(review, "apiVersion") + ", Kind="
-                    + JsonTree.text(review, "kind"));
+                    + ", Kind=ConversionReview, got " + JsonTreeAccessors.text(review, "apiVersion") + ", Kind="
+                    + JsonTreeAccessors.text(review, "kind"));
         }
         JsonNode response = review.path("response");
         if (!response.isObject()) {
             throw new FailedConversionException("no response provided");
         }
-        if (!JsonTree.text(response, "uid").equals(uid)) {
+        if (!JsonTreeAccessors.text(response, "uid").equals(uid)) {
             throw new FailedConversionException(
-                    "expected response.uid=\"" + uid + "\", got \"" + JsonTree.text(response, "uid") + "\"");
+                    "expected response.uid=\"" + uid + "\", got \"" + JsonTreeAccessors.text(response, "uid") + "\"");
         }
         requireSuccess(response.path("result"));
         return converted(response.path("convertedObjects"));
     }
 
     private static void requireSuccess(JsonNode result) throws FailedConversionException {
-        String status = JsonTree.text(result, "status");
+        String status = JsonTreeAccessors.text(result, "status");
         if (!status.equals("Success")) {
-            String message = JsonTree.text(result, "message");
+            String message = JsonTreeAccessors.text(result, "message");
             throw new FailedConversionException(
                     message.isEmpty() ? "response.result.status was '" + status + "', expected 'Success'" : message);
         }
@@ -108,13 +108,17 @@ final class ConversionReview {
 
     /** A conversion does not make another object. */
     private void compare(ObjectNode before, ObjectNode after, int index) throws FailedConversionException {
-        same("groupVersion", wanted, JsonTree.text(after, "apiVersion"), index);
-        same("kind", JsonTree.text(before, "kind"), JsonTree.text(after, "kind"), index);
+        same("groupVersion", wanted, JsonTreeAccessors.text(after, "apiVersion"), index);
+        same("kind", JsonTreeAccessors.text(before, "kind"), JsonTreeAccessors.text(after, "kind"), index);
         if (!(after.get("metadata") instanceof ObjectNode metadata)) {
             throw new FailedConversionException(at(index) + "it has no metadata");
         }
         for (String field : List.of("name", "namespace", "uid")) {
-            same(field, JsonTree.text(before, "metadata", field), JsonTree.text(metadata, field), index);
+            same(
+                    field,
+                    JsonTreeAccessors.text(before, "metadata", field),
+                    JsonTreeAccessors.text(metadata, field),
+                    index);
         }
     }
 

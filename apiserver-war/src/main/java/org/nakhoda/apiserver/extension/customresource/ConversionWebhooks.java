@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.nakhoda.api.apiextensions.VersionConverter;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
 import org.nakhoda.apiserver.extension.client.ExtensionClient;
@@ -37,7 +37,7 @@ public final class ConversionWebhooks implements VersionConverter.Source {
     @Override
     public VersionConverter of(JsonNode definition) {
         JsonNode conversion = definition.path("spec").path("conversion");
-        return JsonTree.text(conversion, "strategy").equals("Webhook")
+        return JsonTreeAccessors.text(conversion, "strategy").equals("Webhook")
                 ? new Webhook(conversion.path("webhook"))
                 : VersionConverter.NONE;
     }
@@ -94,8 +94,8 @@ public final class ConversionWebhooks implements VersionConverter.Source {
         ObjectNode first = objects.get(0);
         return ApiException.of(
                 Reason.INTERNAL_ERROR,
-                "conversion webhook for " + JsonTree.text(first, "apiVersion") + ", Kind="
-                        + JsonTree.text(first, "kind") + " failed: " + why);
+                "conversion webhook for " + JsonTreeAccessors.text(first, "apiVersion") + ", Kind="
+                        + JsonTreeAccessors.text(first, "kind") + " failed: " + why);
     }
 
     private static String why(Throwable failure) {

@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.nakhoda.api.apiextensions.CelValidationRules;
 import org.nakhoda.api.apiextensions.CrdConditions;
-import org.nakhoda.api.apiextensions.CrdGeneration;
+import org.nakhoda.api.apiextensions.CrdResourceTypeFactory;
+import org.nakhoda.api.apiextensions.CrdVersionsSnapshot;
 import org.nakhoda.api.apiextensions.CustomResourceDefinitionKind;
-import org.nakhoda.api.apiextensions.CustomResources;
 import org.nakhoda.api.apiextensions.VersionConverter;
 import org.nakhoda.api.catalogue.Catalogue;
 import org.nakhoda.api.catalogue.ResourceType;
@@ -39,7 +39,7 @@ public final class LiveCatalogue implements Catalogue {
 
     /** A kind as far as it has been declared. */
     private record Kind(
-            JsonNode definition, CrdGeneration generation, List<ResourceType> all, List<ResourceType> served) {}
+            JsonNode definition, CrdVersionsSnapshot generation, List<ResourceType> all, List<ResourceType> served) {}
 
     /** What was made of certain definitions. */
     private record View(List<StoredObject> definitions, Map<StoredObject, Kind> kinds, List<ResourceType> served) {
@@ -134,21 +134,21 @@ public final class LiveCatalogue implements Catalogue {
         ObjectNode definition = Json.object();
         definition.set("spec", whole.path("spec"));
         definition.set("status", whole.path("status"));
-        if (before != null && CustomResources.same(definition, before.definition())) {
+        if (before != null && CrdResourceTypeFactory.same(definition, before.definition())) {
             return before;
         }
-        CrdGeneration generation = new CrdGeneration(stored.revision());
+        CrdVersionsSnapshot generation = new CrdVersionsSnapshot(stored.revision());
         if (before != null) {
             before.generation().endsWith(generation);
         }
         List<ResourceType> all =
-                CustomResources.declaredBy(definition, language, converters.of(definition), generation);
+                CrdResourceTypeFactory.declaredBy(definition, language, converters.of(definition), generation);
         return new Kind(
                 definition,
                 generation,
                 all,
                 all.stream()
-                        .filter(type -> CustomResources.served(definition, type))
+                        .filter(type -> CrdResourceTypeFactory.served(definition, type))
                         .toList());
     }
 

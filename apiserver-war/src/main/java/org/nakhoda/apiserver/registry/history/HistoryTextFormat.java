@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import org.nakhoda.api.text.Printable;
+import org.nakhoda.api.text.ControlCharacterSanitizer;
 import org.nakhoda.db.store.StoreEvent;
 import tools.jackson.databind.JsonNode;
 
@@ -38,7 +38,7 @@ final class HistoryTextFormat {
         String namespace =
                 withNamespaces && !text(object, "namespace").isEmpty() ? text(object, "namespace") + "/" : "";
         List<String> fields = new ArrayList<>();
-        item.path("fields").forEach(field -> fields.add(Printable.line(field.asString())));
+        item.path("fields").forEach(field -> fields.add(ControlCharacterSanitizer.line(field.asString())));
         return List.of(
                 seconds(text(item, "time")),
                 text(item, "revision"),
@@ -90,7 +90,7 @@ final class HistoryTextFormat {
                     .append(' ')
                     .append(text(change, "path"))
                     .append(": ")
-                    .append(Printable.line(change.path(side).toString()))
+                    .append(ControlCharacterSanitizer.line(change.path(side).toString()))
                     .append('\n');
         }
     }
@@ -114,6 +114,6 @@ final class HistoryTextFormat {
     }
 
     private static String text(JsonNode node, String field) {
-        return Printable.line(node.path(field).asString(""));
+        return ControlCharacterSanitizer.line(node.path(field).asString(""));
     }
 }

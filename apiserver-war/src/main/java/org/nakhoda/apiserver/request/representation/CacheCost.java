@@ -3,7 +3,7 @@ package org.nakhoda.apiserver.request.representation;
 import java.util.Map;
 import java.util.Set;
 import org.nakhoda.api.builtin.BuiltinCatalogue;
-import org.nakhoda.api.json.DecodedSize;
+import org.nakhoda.api.json.DecodedHeapEstimate;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 
@@ -25,10 +25,10 @@ final class CacheCost {
     static long of(GroupResource resource, byte[] json, Map<String, String> fields) {
         if (isCached(resource, fields)) {
             // An informer keeps the compressed text beside the decoded object, and random text does not shrink.
-            return DecodedSize.without(MANAGED_FIELDS, json) + json.length;
+            return DecodedHeapEstimate.without(MANAGED_FIELDS, json) + json.length;
         }
         return Json.cut("metadata", json)
-                .map(metadata -> DecodedSize.without(NOT_IN_GRAPH, metadata))
+                .map(metadata -> DecodedHeapEstimate.without(NOT_IN_GRAPH, metadata))
                 .orElse(0L);
     }
 

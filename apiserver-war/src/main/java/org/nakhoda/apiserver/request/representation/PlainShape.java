@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.api.table.ListPosition;
+import org.nakhoda.api.table.TableListMetadata;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse.Writer;
 import tools.jackson.databind.node.ObjectNode;
@@ -39,11 +39,11 @@ abstract sealed class PlainShape implements ResponseShape permits WholeShape, Me
     }
 
     @Override
-    public final Writer list(ResourceType type, ListPosition position, List<byte[]> objects, ApiRequest request) {
+    public final Writer list(ResourceType type, TableListMetadata position, List<byte[]> objects, ApiRequest request) {
         return out -> write(type, position, objects, out);
     }
 
-    private void write(ResourceType type, ListPosition position, List<byte[]> objects, OutputStream out)
+    private void write(ResourceType type, TableListMetadata position, List<byte[]> objects, OutputStream out)
             throws IOException {
         ChunkBuffer chunks = new ChunkBuffer(out);
         chunks.write(("{\"kind\":\"" + listKind(type) + "\",\"apiVersion\":\"" + apiVersion(type) + "\",\"metadata\":"

@@ -3,7 +3,7 @@ package org.nakhoda.apiserver.request.representation;
 import java.util.List;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.protobuf.ProtobufEncoder;
-import org.nakhoda.api.table.ListPosition;
+import org.nakhoda.api.table.TableListMetadata;
 import org.nakhoda.apiserver.request.ApiResponse.Body;
 
 /** Objects and lists in protobuf. */
@@ -18,7 +18,7 @@ final class ProtobufResponses {
      * The length of all items stands before the first, so the items are looked at twice. Most come from memory then; those
      * that do not are made again, which is cheaper than holding a list of any length.
      */
-    static Body list(ResourceType type, PlainShape shape, ListPosition position, List<byte[]> objects) {
+    static Body list(ResourceType type, PlainShape shape, TableListMetadata position, List<byte[]> objects) {
         long items = 0;
         for (byte[] object : objects) {
             byte[] message = shape.message(type, object);

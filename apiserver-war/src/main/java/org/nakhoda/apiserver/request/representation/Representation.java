@@ -8,7 +8,7 @@ import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.protobuf.ProtobufDecoder;
 import org.nakhoda.api.status.ApiException;
-import org.nakhoda.api.table.ListPosition;
+import org.nakhoda.api.table.TableListMetadata;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse.Body;
 import org.nakhoda.apiserver.request.ApiResponse.Writer;
@@ -101,7 +101,7 @@ public final class Representation {
      * @param stored objects in the shape in which they are stored
      * @throws ApiException NOT_ACCEPTABLE in a shape that is none of a list
      */
-    public Body list(ResourceType type, ListPosition position, List<byte[]> stored, ApiRequest request) {
+    public Body list(ResourceType type, TableListMetadata position, List<byte[]> stored, ApiRequest request) {
         shape.refuseUnlessFor(type, true);
         List<byte[]> objects = StoredShape.readAll(type, stored);
         if (protobuf()) {

@@ -2,7 +2,7 @@ package org.nakhoda.apiserver.request.representation;
 
 import java.util.List;
 import org.nakhoda.api.catalogue.ResourceType;
-import org.nakhoda.api.table.ListPosition;
+import org.nakhoda.api.table.TableListMetadata;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse.Writer;
 import tools.jackson.databind.node.ObjectNode;
@@ -26,7 +26,7 @@ sealed interface ResponseShape permits PlainShape, TableShape {
      *
      * @throws org.nakhoda.api.status.ApiException at once if the request cannot be read
      */
-    Writer list(ResourceType type, ListPosition position, List<byte[]> objects, ApiRequest request);
+    Writer list(ResourceType type, TableListMetadata position, List<byte[]> objects, ApiRequest request);
 
     /** The shape of the objects in one watch's events; may remember what it has sent. */
     WatchShape watch(ResourceType type, ApiRequest request);

@@ -7,7 +7,7 @@ import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.table.IncludeObject;
-import org.nakhoda.api.table.ListPosition;
+import org.nakhoda.api.table.TableListMetadata;
 import org.nakhoda.api.table.TableWriter;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse.Writer;
@@ -32,7 +32,7 @@ final class TableShape implements ResponseShape {
     }
 
     @Override
-    public Writer list(ResourceType type, ListPosition position, List<byte[]> objects, ApiRequest request) {
+    public Writer list(ResourceType type, TableListMetadata position, List<byte[]> objects, ApiRequest request) {
         TableWriter table = writer(type, request);
         Iterable<String> rows = () -> objects.stream()
                 .map(object -> LargeDecodeLimiter.apply(object, bytes -> table.row(StoredShape.parse(bytes))))
@@ -88,8 +88,8 @@ final class TableShape implements ResponseShape {
         return out.toByteArray();
     }
 
-    private static ListPosition position(JsonNode object) {
+    private static TableListMetadata position(JsonNode object) {
         String revision = object.path("metadata").path("resourceVersion").asString("");
-        return ListPosition.complete(revision.isEmpty() ? Revision.NONE : Revision.parse(revision));
+        return TableListMetadata.complete(revision.isEmpty() ? Revision.NONE : Revision.parse(revision));
     }
 }

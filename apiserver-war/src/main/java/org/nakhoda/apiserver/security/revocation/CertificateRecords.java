@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.masters.MasterKind;
 import org.nakhoda.api.meta.ResourceKey;
@@ -94,7 +94,7 @@ public final class CertificateRecords implements Revocation.Lookup {
             if (Revocation.read(object).expiresAt().isBefore(now)) {
                 ObjectNode options = Json.object();
                 options.putObject("preconditions")
-                        .put("resourceVersion", JsonTree.text(object, "metadata", "resourceVersion"));
+                        .put("resourceVersion", JsonTreeAccessors.text(object, "metadata", "resourceVersion"));
                 send("DELETE", RevocationKind.PATH + "/" + stored.key().name(), options, Reason.CONFLICT);
             }
         }
@@ -144,6 +144,7 @@ public final class CertificateRecords implements Revocation.Lookup {
         }
         JsonNode status = Json.parse(((ApiResponse.Body.Whole) response.body()).bytes());
         throw ApiException.of(
-                Reason.SERVICE_UNAVAILABLE, method + " " + path + " failed: " + JsonTree.text(status, "message"));
+                Reason.SERVICE_UNAVAILABLE,
+                method + " " + path + " failed: " + JsonTreeAccessors.text(status, "message"));
     }
 }

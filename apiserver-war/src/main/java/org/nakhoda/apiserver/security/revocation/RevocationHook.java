@@ -4,8 +4,8 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
-import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.ColumnFactories;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.revocation.IssuedCertificate;
 import org.nakhoda.api.revocation.Revocation;
 import org.nakhoda.api.revocation.RevocationKind;
@@ -33,8 +33,8 @@ public final class RevocationHook implements WriteHook {
 
     @Override
     public Reservation reserve(AdmissionRequest request) {
-        ObjectNode spec = JsonTree.child(request.object(), "spec");
-        Optional<IssuedCertificate> issued = Optional.of(JsonTree.text(spec, "serialNumber"))
+        ObjectNode spec = JsonTreeAccessors.child(request.object(), "spec");
+        Optional<IssuedCertificate> issued = Optional.of(JsonTreeAccessors.text(spec, "serialNumber"))
                 .filter(serialNumber -> !serialNumber.isEmpty())
                 .flatMap(records::issued);
         if (request.old() == null
@@ -44,11 +44,11 @@ public final class RevocationHook implements WriteHook {
             throw ApiException.forbidden(RevocationKind.RESOURCE, request.name(), whyInUse(issued.get()));
         }
         Instant now = clock.instant();
-        Instant revokedAt = Columns.instant(JsonTree.text(spec, "revokedAt"));
+        Instant revokedAt = ColumnFactories.instant(JsonTreeAccessors.text(spec, "revokedAt"));
         if (revokedAt == null || revokedAt.isAfter(now)) {
             spec.put("revokedAt", now.toString());
         }
-        if (JsonTree.text(spec, "expiresAt").isEmpty()) {
+        if (JsonTreeAccessors.text(spec, "expiresAt").isEmpty()) {
             Instant unknown = now.plus(Revocation.DEFAULT_LIFETIME).truncatedTo(ChronoUnit.SECONDS);
             spec.put(
                     "expiresAt",

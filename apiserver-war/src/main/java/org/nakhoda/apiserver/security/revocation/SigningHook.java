@@ -7,8 +7,8 @@ import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.Set;
-import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.ColumnFactories;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.revocation.IssuedCertificate;
 import org.nakhoda.api.revocation.Revocation;
@@ -48,9 +48,11 @@ public final class SigningHook implements WriteHook {
         return request.type().resource().equals(REQUESTS)
                 && request.old() != null
                 && request.object() != null
-                && SIGNERS.contains(JsonTree.text(request.old(), "spec", "signerName"))
-                && JsonTree.text(request.old(), "status", "certificate").isEmpty()
-                && !JsonTree.text(request.object(), "status", "certificate").isEmpty();
+                && SIGNERS.contains(JsonTreeAccessors.text(request.old(), "spec", "signerName"))
+                && JsonTreeAccessors.text(request.old(), "status", "certificate")
+                        .isEmpty()
+                && !JsonTreeAccessors.text(request.object(), "status", "certificate")
+                        .isEmpty();
     }
 
     @Override
@@ -73,9 +75,10 @@ public final class SigningHook implements WriteHook {
     /** Empty for a certificate that authenticates nobody. */
     private Optional<IssuedCertificate> entry(ObjectNode csr) {
         try {
-            X509Certificate certificate = Pem.certificate(Pem.ofField(JsonTree.text(csr, "status", "certificate")));
-            return Optional.of(
-                            IssuedCertificate.of(certificate, clock.instant(), JsonTree.text(csr, "spec", "username")))
+            X509Certificate certificate =
+                    Pem.certificate(Pem.ofField(JsonTreeAccessors.text(csr, "status", "certificate")));
+            return Optional.of(IssuedCertificate.of(
+                            certificate, clock.instant(), JsonTreeAccessors.text(csr, "spec", "username")))
                     .filter(issued -> !issued.user().isEmpty());
         } catch (CertificateException e) {
             return Optional.empty();
@@ -83,7 +86,7 @@ public final class SigningHook implements WriteHook {
     }
 
     private boolean isRenewalOfRevoked(IssuedCertificate issued, ObjectNode csr) {
-        Instant requested = Columns.instant(JsonTree.text(csr, "metadata", "creationTimestamp"));
+        Instant requested = ColumnFactories.instant(JsonTreeAccessors.text(csr, "metadata", "creationTimestamp"));
         return issued.isRenewal()
                 && records.revocation(Revocation.nameOfUser(issued.user()))
                         .filter(revocation -> revocation.coversRenewalAt(requested))
@@ -92,9 +95,9 @@ public final class SigningHook implements WriteHook {
 
     private void fail(ObjectNode csr) {
         String now = clock.instant().truncatedTo(ChronoUnit.SECONDS).toString();
-        ObjectNode status = JsonTree.child(csr, "status");
+        ObjectNode status = JsonTreeAccessors.child(csr, "status");
         status.remove("certificate");
-        JsonTree.list(status, "conditions")
+        JsonTreeAccessors.list(status, "conditions")
                 .addObject()
                 .put("type", "Failed")
                 .put("status", "True")

@@ -3,7 +3,7 @@ package org.nakhoda.apiserver.security.serviceaccount;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
@@ -40,16 +40,16 @@ final class NodeTokenRestriction {
      */
     void check(String namespace, String account, JsonNode spec, UserInfo caller, String node) {
         JsonNode reference = spec.path("boundObjectRef");
-        if (!JsonTree.text(reference, "kind").equals("Pod")
-                || !JsonTree.text(reference, "apiVersion").equals("v1")
-                || JsonTree.text(reference, "name").isEmpty()) {
+        if (!JsonTreeAccessors.text(reference, "kind").equals("Pod")
+                || !JsonTreeAccessors.text(reference, "apiVersion").equals("v1")
+                || JsonTreeAccessors.text(reference, "name").isEmpty()) {
             throw refused(account, "node requested token not bound to a pod");
         }
-        String uid = JsonTree.text(reference, "uid");
+        String uid = JsonTreeAccessors.text(reference, "uid");
         if (uid.isEmpty()) {
             throw refused(account, "node requested token with a pod binding without a uid");
         }
-        String name = JsonTree.text(reference, "name");
+        String name = JsonTreeAccessors.text(reference, "name");
         StoredObject pod =
                 store.get(new ResourceKey(PODS, namespace, name)).orElseThrow(() -> ApiException.notFound(PODS, name));
         if (!pod.uid().equals(uid)) {
@@ -59,7 +59,7 @@ final class NodeTokenRestriction {
                             + " might have been deleted and then recreated");
         }
         JsonNode tree = Json.parse(pod.json());
-        if (!JsonTree.text(tree, "spec", "nodeName").equals(node)) {
+        if (!JsonTreeAccessors.text(tree, "spec", "nodeName").equals(node)) {
             throw refused(account, "node requested token bound to a pod scheduled on a different node");
         }
         checkAudience(namespace, account, spec.path("audiences"), caller, tree);
@@ -81,22 +81,23 @@ final class NodeTokenRestriction {
     }
 
     private boolean named(JsonNode pod, String audience) {
-        String namespace = JsonTree.text(pod, "metadata", "namespace");
+        String namespace = JsonTreeAccessors.text(pod, "metadata", "namespace");
         List<String> drivers = new ArrayList<>();
         for (JsonNode volume : pod.path("spec").path("volumes")) {
             for (JsonNode source : volume.path("projected").path("sources")) {
                 JsonNode token = source.path("serviceAccountToken");
-                if (token.isObject() && JsonTree.text(token, "audience").equals(audience)) {
+                if (token.isObject()
+                        && JsonTreeAccessors.text(token, "audience").equals(audience)) {
                     return true;
                 }
             }
-            String inline = JsonTree.text(volume.path("csi"), "driver");
+            String inline = JsonTreeAccessors.text(volume.path("csi"), "driver");
             if (!inline.isEmpty()) {
                 drivers.add(inline);
             }
             String claim = volume.path("ephemeral").isObject()
-                    ? JsonTree.text(pod, "metadata", "name") + "-" + JsonTree.text(volume, "name")
-                    : JsonTree.text(volume.path("persistentVolumeClaim"), "claimName");
+                    ? JsonTreeAccessors.text(pod, "metadata", "name") + "-" + JsonTreeAccessors.text(volume, "name")
+                    : JsonTreeAccessors.text(volume.path("persistentVolumeClaim"), "claimName");
             if (!claim.isEmpty()) {
                 driver(namespace, claim).ifPresent(drivers::add);
             }
@@ -106,10 +107,10 @@ final class NodeTokenRestriction {
 
     private Optional<String> driver(String namespace, String claim) {
         return store.get(new ResourceKey(CLAIMS, namespace, claim))
-                .map(found -> JsonTree.text(Json.parse(found.json()), "spec", "volumeName"))
+                .map(found -> JsonTreeAccessors.text(Json.parse(found.json()), "spec", "volumeName"))
                 .flatMap(volume -> store.get(new ResourceKey(VOLUMES, "", volume)))
-                .map(found ->
-                        JsonTree.text(Json.parse(found.json()).path("spec").path("csi"), "driver"))
+                .map(found -> JsonTreeAccessors.text(
+                        Json.parse(found.json()).path("spec").path("csi"), "driver"))
                 .filter(driver -> !driver.isEmpty());
     }
 
@@ -117,7 +118,7 @@ final class NodeTokenRestriction {
         Optional<StoredObject> found = store.get(new ResourceKey(DRIVERS, "", driver));
         if (found.isPresent()) {
             for (JsonNode request : Json.parse(found.get().json()).path("spec").path("tokenRequests")) {
-                if (JsonTree.text(request, "audience").equals(audience)) {
+                if (JsonTreeAccessors.text(request, "audience").equals(audience)) {
                     return true;
                 }
             }

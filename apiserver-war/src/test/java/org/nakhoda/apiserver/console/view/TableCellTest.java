@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.nakhoda.api.builtin.BuiltinCatalogue;
 import org.nakhoda.api.catalogue.Column;
-import org.nakhoda.api.catalogue.Columns;
+import org.nakhoda.api.catalogue.ColumnFactories;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.json.Yaml;
 import tools.jackson.databind.node.ObjectNode;
@@ -34,7 +34,10 @@ class TableCellTest {
     void cells_are_ordered_as_people_read_them(String ascending) {
         List<String> texts = List.of(ascending.split(" \\| ", -1));
         List<CellOrder> places = CellOrder.of(
-                texts.stream().map(text -> TableCell.fixed(Columns.node(text))).toList(), NOW);
+                texts.stream()
+                        .map(text -> TableCell.fixed(ColumnFactories.node(text)))
+                        .toList(),
+                NOW);
 
         for (int i = 0; i < places.size(); i++) {
             for (int j = 0; j < places.size(); j++) {
@@ -53,7 +56,7 @@ class TableCellTest {
             ObjectNode object = Json.object();
             object.putObject("metadata").put("creationTimestamp", created.toString());
 
-            assertThat(TableCell.of(Columns.AGE, object, NOW).since()).isEqualTo(created);
+            assertThat(TableCell.of(ColumnFactories.AGE, object, NOW).since()).isEqualTo(created);
         }
     }
 

@@ -7,8 +7,8 @@ import java.util.Collection;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.api.apiextensions.CelValidationRules;
-import org.nakhoda.api.apiextensions.CrdGeneration;
-import org.nakhoda.api.apiextensions.CustomResources;
+import org.nakhoda.api.apiextensions.CrdResourceTypeFactory;
+import org.nakhoda.api.apiextensions.CrdVersionsSnapshot;
 import org.nakhoda.api.apiextensions.VersionConverter;
 import org.nakhoda.api.builtin.BuiltinCatalogue;
 import org.nakhoda.api.catalogue.ResourceType;
@@ -21,7 +21,7 @@ class LocalApiServicesTest {
     private static final Collection<ResourceType> BUILTIN =
             BuiltinCatalogue.instance().all();
 
-    private static final ResourceType CUSTOM = CustomResources.declaredBy(
+    private static final ResourceType CUSTOM = CrdResourceTypeFactory.declaredBy(
                     Yaml.parse("{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition,"
                             + " metadata: {name: ships.sea.io}, spec: {group: sea.io, scope: Namespaced,"
                             + " names: {plural: ships, singular: ship, kind: Ship, listKind: ShipList},"
@@ -32,7 +32,7 @@ class LocalApiServicesTest {
                             + " {type: Established, status: 'True'}]}}"),
                     schema -> CelValidationRules.NONE,
                     VersionConverter.NONE,
-                    new CrdGeneration(Revision.NONE))
+                    new CrdVersionsSnapshot(Revision.NONE))
             .get(0);
 
     private static List<ResourceType> withCustom() {

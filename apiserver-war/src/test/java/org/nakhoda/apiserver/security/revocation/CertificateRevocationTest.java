@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.nakhoda.api.catalogue.Columns;
+import org.nakhoda.api.catalogue.ColumnFactories;
 import org.nakhoda.api.revocation.CertificateId;
 import org.nakhoda.api.revocation.IssuedCertificate;
 import org.nakhoda.api.revocation.IssuedCertificateKind;
@@ -98,7 +98,8 @@ class CertificateRevocationTest {
                         .startsWith("HTTP/1.1 401");
             }
             as(other, follower).get("/api").expect(200);
-            admin.delete(RevocationKind.PATH + "/" + Columns.name(revocation)).expect(200);
+            admin.delete(RevocationKind.PATH + "/" + ColumnFactories.name(revocation))
+                    .expect(200);
             assertThat(get(atFollower, "/api", "").answer()).startsWith("HTTP/1.1 200");
         }
     }

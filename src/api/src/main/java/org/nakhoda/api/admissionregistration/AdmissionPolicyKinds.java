@@ -1,8 +1,8 @@
 package org.nakhoda.api.admissionregistration;
 
 import org.nakhoda.api.catalogue.Column;
-import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.ColumnFactories;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.schema.BuiltinSchemas;
 import tools.jackson.databind.JsonNode;
@@ -52,27 +52,30 @@ public final class AdmissionPolicyKinds {
 
     private static Column[] policyColumns(String list) {
         return new Column[] {
-            Columns.NAME,
-            Columns.number(
+            ColumnFactories.NAME,
+            ColumnFactories.number(
                     Character.toUpperCase(list.charAt(0)) + list.substring(1),
                     "Number of " + list,
                     o -> o.path("spec").path(list).size()),
-            Columns.text("ParamKind", "The kind of its parameters", AdmissionPolicyKinds::paramKind),
-            Columns.AGE
+            ColumnFactories.text("ParamKind", "The kind of its parameters", AdmissionPolicyKinds::paramKind),
+            ColumnFactories.AGE
         };
     }
 
     private static String paramKind(ObjectNode policy) {
         JsonNode kind = policy.path("spec").path("paramKind");
-        return kind.isObject() ? JsonTree.text(kind, "apiVersion") + "/" + JsonTree.text(kind, "kind") : "<unset>";
+        return kind.isObject()
+                ? JsonTreeAccessors.text(kind, "apiVersion") + "/" + JsonTreeAccessors.text(kind, "kind")
+                : "<unset>";
     }
 
     private static Column[] bindingColumns() {
         return new Column[] {
-            Columns.NAME,
-            Columns.text("PolicyName", "The policy that it binds", o -> JsonTree.text(o, "spec", "policyName")),
-            Columns.text("ParamRef", "Reference to its parameters", AdmissionPolicyKinds::paramRef),
-            Columns.AGE
+            ColumnFactories.NAME,
+            ColumnFactories.text(
+                    "PolicyName", "The policy that it binds", o -> JsonTreeAccessors.text(o, "spec", "policyName")),
+            ColumnFactories.text("ParamRef", "Reference to its parameters", AdmissionPolicyKinds::paramRef),
+            ColumnFactories.AGE
         };
     }
 
@@ -81,9 +84,9 @@ public final class AdmissionPolicyKinds {
         if (!reference.isObject()) {
             return "<unset>";
         }
-        String namespace = JsonTree.text(reference, "namespace");
-        String name = JsonTree.text(reference, "name");
-        String shown = name.isEmpty() ? Columns.selector(reference.path("selector")) : name;
+        String namespace = JsonTreeAccessors.text(reference, "namespace");
+        String name = JsonTreeAccessors.text(reference, "name");
+        String shown = name.isEmpty() ? ColumnFactories.selector(reference.path("selector")) : name;
         return namespace.isEmpty() ? shown : namespace + "/" + shown;
     }
 }

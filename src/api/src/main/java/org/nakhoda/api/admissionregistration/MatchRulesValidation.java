@@ -3,7 +3,7 @@ package org.nakhoda.api.admissionregistration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.core.SelectorValidation;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
@@ -20,18 +20,18 @@ final class MatchRulesValidation {
     private MatchRulesValidation() {}
 
     static void setDefaults(JsonNode rules) {
-        for (ObjectNode rule : JsonTree.objects(rules)) {
-            JsonTree.defaultChoice(rule, "scope", "*");
+        for (ObjectNode rule : JsonTreeAccessors.objects(rules)) {
+            JsonTreeAccessors.defaultChoice(rule, "scope", "*");
         }
     }
 
     static void validate(JsonNode rules, FieldPath path, FieldErrors errors) {
         int index = 0;
-        for (ObjectNode rule : JsonTree.objects(rules)) {
+        for (ObjectNode rule : JsonTreeAccessors.objects(rules)) {
             FieldPath at = path.index(index++);
             for (String field : List.of("operations", "apiGroups", "apiVersions", "resources")) {
                 JsonNode values = rule.path(field);
-                if (JsonTree.isEmpty(values)) {
+                if (JsonTreeAccessors.isEmpty(values)) {
                     errors.required(at.child(field), "");
                 } else if (!field.equals("resources")) {
                     wildcard(values, at.child(field), errors);
@@ -118,9 +118,9 @@ final class MatchRulesValidation {
     /** The part of a policy that says what it is about, with its defaults. */
     static void setPolicyDefaults(JsonNode match) {
         if (match instanceof ObjectNode constraints) {
-            JsonTree.defaultChoice(constraints, "matchPolicy", "Equivalent");
-            JsonTree.child(constraints, "namespaceSelector");
-            JsonTree.child(constraints, "objectSelector");
+            JsonTreeAccessors.defaultChoice(constraints, "matchPolicy", "Equivalent");
+            JsonTreeAccessors.child(constraints, "namespaceSelector");
+            JsonTreeAccessors.child(constraints, "objectSelector");
             setDefaults(constraints.path("resourceRules"));
             setDefaults(constraints.path("excludeResourceRules"));
         }
@@ -133,7 +133,7 @@ final class MatchRulesValidation {
         for (String rules : List.of("resourceRules", "excludeResourceRules")) {
             validate(match.path(rules), path.child(rules), errors);
             int index = 0;
-            for (ObjectNode rule : JsonTree.objects(match, rules)) {
+            for (ObjectNode rule : JsonTreeAccessors.objects(match, rules)) {
                 FieldPath at = path.child(rules).index(index++).child("resourceNames");
                 Set<String> names = new HashSet<>();
                 int position = 0;

@@ -1,7 +1,7 @@
 package org.nakhoda.api.admissionregistration;
 
 import java.util.List;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
 import org.nakhoda.api.validation.ValueValidation;
@@ -19,11 +19,11 @@ final class MutatingPolicyStrategy extends PolicyStrategy {
         if (ValueValidation.required(spec, "reinvocationPolicy", SPEC, errors)) {
             ValueValidation.oneOf(spec, "reinvocationPolicy", List.of("IfNeeded", "Never"), SPEC, errors);
         }
-        if (JsonTree.isEmpty(spec.path("mutations"))) {
+        if (JsonTreeAccessors.isEmpty(spec.path("mutations"))) {
             errors.required(SPEC.child("mutations"), "mutations must contain at least one item");
         }
         int index = 0;
-        for (ObjectNode mutation : JsonTree.objects(spec, "mutations")) {
+        for (ObjectNode mutation : JsonTreeAccessors.objects(spec, "mutations")) {
             mutation(mutation, SPEC.child("mutations").index(index++), errors);
         }
     }
@@ -32,7 +32,7 @@ final class MutatingPolicyStrategy extends PolicyStrategy {
         if (!ValueValidation.required(mutation, "patchType", path, errors)) {
             return;
         }
-        String type = JsonTree.text(mutation, "patchType");
+        String type = JsonTreeAccessors.text(mutation, "patchType");
         switch (type) {
             case "ApplyConfiguration" -> only(mutation, "applyConfiguration", "jsonPatch", type, path, errors);
             case "JSONPatch" -> only(mutation, "jsonPatch", "applyConfiguration", type, path, errors);

@@ -3,7 +3,7 @@ package org.nakhoda.api.admissionregistration;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.validation.CelReservedWords;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
@@ -37,10 +37,10 @@ final class NamedExpressionValidation {
     private static void named(JsonNode expressions, FieldPath path, FieldErrors errors, NameValidation.Rule rule) {
         Set<String> names = new HashSet<>();
         int index = 0;
-        for (ObjectNode one : JsonTree.objects(expressions)) {
+        for (ObjectNode one : JsonTreeAccessors.objects(expressions)) {
             FieldPath at = path.index(index++);
             if (ValueValidation.required(one, "name", at, errors)) {
-                String name = JsonTree.text(one, "name");
+                String name = JsonTreeAccessors.text(one, "name");
                 String fault = rule.fault(name);
                 if (fault != null) {
                     errors.invalid(at.child("name"), name, fault);
@@ -55,7 +55,7 @@ final class NamedExpressionValidation {
 
     /** An expression of blanks is none. */
     static void required(JsonNode parent, String field, FieldPath path, FieldErrors errors) {
-        if (JsonTree.text(parent, field).isBlank()) {
+        if (JsonTreeAccessors.text(parent, field).isBlank()) {
             errors.required(path.child(field), field + " is not specified");
         }
     }

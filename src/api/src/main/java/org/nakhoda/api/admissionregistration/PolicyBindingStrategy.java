@@ -3,7 +3,7 @@ package org.nakhoda.api.admissionregistration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
 import org.nakhoda.api.core.SelectorValidation;
@@ -35,7 +35,7 @@ final class PolicyBindingStrategy extends ObjectStrategy {
         super.validate(binding, errors);
         JsonNode spec = binding.path("spec");
         if (ValueValidation.required(spec, "policyName", SPEC, errors)) {
-            String fault = NameValidation.subdomain(JsonTree.text(spec, "policyName"));
+            String fault = NameValidation.subdomain(JsonTreeAccessors.text(spec, "policyName"));
             if (fault != null) {
                 errors.invalid(SPEC.child("policyName"), spec.path("policyName"), fault);
             }
@@ -50,7 +50,7 @@ final class PolicyBindingStrategy extends ObjectStrategy {
     }
 
     private static void parameters(JsonNode reference, FieldPath path, FieldErrors errors) {
-        boolean named = !JsonTree.text(reference, "name").isEmpty();
+        boolean named = !JsonTreeAccessors.text(reference, "name").isEmpty();
         boolean selected = reference.path("selector").isObject();
         if (named && selected) {
             errors.forbidden(path.child("name"), "name and selector are mutually exclusive");
@@ -65,7 +65,7 @@ final class PolicyBindingStrategy extends ObjectStrategy {
 
     private static void actions(JsonNode actions, FieldErrors errors) {
         FieldPath path = SPEC.child("validationActions");
-        if (JsonTree.isEmpty(actions)) {
+        if (JsonTreeAccessors.isEmpty(actions)) {
             errors.required(path, "at least one validation action is required");
         }
         Set<String> seen = new HashSet<>();

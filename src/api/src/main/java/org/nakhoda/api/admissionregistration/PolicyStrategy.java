@@ -1,7 +1,7 @@
 package org.nakhoda.api.admissionregistration;
 
 import java.util.List;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
 import org.nakhoda.api.validation.FieldErrors;
@@ -23,7 +23,7 @@ abstract class PolicyStrategy extends ObjectStrategy {
     @Override
     public void setDefaults(ObjectNode policy) {
         if (policy.get("spec") instanceof ObjectNode spec) {
-            JsonTree.defaultChoice(spec, "failurePolicy", "Fail");
+            JsonTreeAccessors.defaultChoice(spec, "failurePolicy", "Fail");
             MatchRulesValidation.setPolicyDefaults(spec.path("matchConstraints"));
         }
     }

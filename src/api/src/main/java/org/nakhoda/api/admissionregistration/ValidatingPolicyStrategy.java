@@ -3,7 +3,7 @@ package org.nakhoda.api.admissionregistration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.validation.ConditionValidation;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
@@ -28,8 +28,8 @@ final class ValidatingPolicyStrategy extends PolicyStrategy {
 
     @Override
     void specRules(ObjectNode policy, JsonNode spec, FieldErrors errors) {
-        boolean judges = !JsonTree.isEmpty(spec.path("validations"));
-        boolean annotates = !JsonTree.isEmpty(spec.path("auditAnnotations"));
+        boolean judges = !JsonTreeAccessors.isEmpty(spec.path("validations"));
+        boolean annotates = !JsonTreeAccessors.isEmpty(spec.path("auditAnnotations"));
         if (!judges && !annotates) {
             errors.required(
                     SPEC.child("validations"), "validations or auditAnnotations must contain at least one item");
@@ -37,18 +37,18 @@ final class ValidatingPolicyStrategy extends PolicyStrategy {
                     SPEC.child("auditAnnotations"), "validations or auditAnnotations must contain at least one item");
         }
         int index = 0;
-        for (ObjectNode validation : JsonTree.objects(spec, "validations")) {
+        for (ObjectNode validation : JsonTreeAccessors.objects(spec, "validations")) {
             FieldPath at = SPEC.child("validations").index(index++);
             NamedExpressionValidation.required(validation, "expression", at, errors);
             ValueValidation.oneOf(validation, "reason", REASONS, at, errors);
             if (validation.has("messageExpression")
-                    && JsonTree.text(validation, "messageExpression").isBlank()) {
+                    && JsonTreeAccessors.text(validation, "messageExpression").isBlank()) {
                 errors.invalid(
                         at.child("messageExpression"),
-                        JsonTree.text(validation, "messageExpression"),
+                        JsonTreeAccessors.text(validation, "messageExpression"),
                         "must be non-empty if specified");
             }
-            String message = JsonTree.text(validation, "message");
+            String message = JsonTreeAccessors.text(validation, "message");
             if (validation.has("message") && message.isBlank()) {
                 errors.invalid(at.child("message"), message, "message must be non-empty if specified");
             } else if (message.indexOf('\n') >= 0) {
@@ -57,13 +57,13 @@ final class ValidatingPolicyStrategy extends PolicyStrategy {
         }
         index = 0;
         Set<String> keys = new HashSet<>();
-        for (ObjectNode annotation : JsonTree.objects(spec, "auditAnnotations")) {
+        for (ObjectNode annotation : JsonTreeAccessors.objects(spec, "auditAnnotations")) {
             FieldPath at = SPEC.child("auditAnnotations").index(index++);
-            String fault = NameValidation.qualified(
-                    JsonTree.text(policy, "metadata", "name") + "/" + JsonTree.text(annotation, "key"));
+            String fault = NameValidation.qualified(JsonTreeAccessors.text(policy, "metadata", "name") + "/"
+                    + JsonTreeAccessors.text(annotation, "key"));
             if (fault != null) {
-                errors.invalid(at.child("key"), JsonTree.text(annotation, "key"), fault);
-            } else if (!keys.add(JsonTree.text(annotation, "key"))) {
+                errors.invalid(at.child("key"), JsonTreeAccessors.text(annotation, "key"), fault);
+            } else if (!keys.add(JsonTreeAccessors.text(annotation, "key"))) {
                 errors.duplicate(at.child("key"), annotation.path("key"));
             }
             NamedExpressionValidation.required(annotation, "valueExpression", at, errors);

@@ -2,7 +2,7 @@ package org.nakhoda.api.admissionregistration;
 
 import java.net.URI;
 import java.net.URISyntaxException;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
 import org.nakhoda.api.validation.ValueValidation;
@@ -41,7 +41,7 @@ public final class WebhookClientConfigValidation {
         ValueValidation.required(service, "name", path, errors);
         ValueValidation.required(service, "namespace", path, errors);
         ValueValidation.port(service.path("port"), path.child("port"), errors);
-        String way = JsonTree.text(service, "path");
+        String way = JsonTreeAccessors.text(service, "path");
         if (!way.isEmpty() && (!way.startsWith("/") || way.contains("//"))) {
             errors.invalid(path.child("path"), way, "must start with a '/', and no step of it may be empty");
         }

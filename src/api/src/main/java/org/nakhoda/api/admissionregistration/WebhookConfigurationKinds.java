@@ -1,7 +1,7 @@
 package org.nakhoda.api.admissionregistration;
 
 import java.util.Locale;
-import org.nakhoda.api.catalogue.Columns;
+import org.nakhoda.api.catalogue.ColumnFactories;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.schema.BuiltinSchemas;
 
@@ -26,10 +26,10 @@ public final class WebhookConfigurationKinds {
                 .schema(BuiltinSchemas.of("io.k8s.api.admissionregistration.v1." + kind))
                 .strategy(new WebhookConfigurationStrategy(mutating))
                 .columns(
-                        Columns.NAME,
-                        Columns.number("Webhooks", "Number of webhooks", o -> o.path("webhooks")
+                        ColumnFactories.NAME,
+                        ColumnFactories.number("Webhooks", "Number of webhooks", o -> o.path("webhooks")
                                 .size()),
-                        Columns.AGE)
+                        ColumnFactories.AGE)
                 .build();
     }
 }

@@ -3,7 +3,7 @@ package org.nakhoda.api.admissionregistration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
 import org.nakhoda.api.core.SelectorValidation;
@@ -26,17 +26,17 @@ final class WebhookConfigurationStrategy extends ObjectStrategy {
 
     @Override
     public void setDefaults(ObjectNode configuration) {
-        for (ObjectNode webhook : JsonTree.objects(configuration, "webhooks")) {
-            JsonTree.defaultChoice(webhook, "failurePolicy", "Fail");
-            JsonTree.defaultChoice(webhook, "matchPolicy", "Equivalent");
-            JsonTree.child(webhook, "namespaceSelector");
-            JsonTree.child(webhook, "objectSelector");
-            JsonTree.defaultNumber(webhook, "timeoutSeconds", 10);
+        for (ObjectNode webhook : JsonTreeAccessors.objects(configuration, "webhooks")) {
+            JsonTreeAccessors.defaultChoice(webhook, "failurePolicy", "Fail");
+            JsonTreeAccessors.defaultChoice(webhook, "matchPolicy", "Equivalent");
+            JsonTreeAccessors.child(webhook, "namespaceSelector");
+            JsonTreeAccessors.child(webhook, "objectSelector");
+            JsonTreeAccessors.defaultNumber(webhook, "timeoutSeconds", 10);
             if (mutating) {
-                JsonTree.defaultChoice(webhook, "reinvocationPolicy", "Never");
+                JsonTreeAccessors.defaultChoice(webhook, "reinvocationPolicy", "Never");
             }
             if (webhook.path("clientConfig").get("service") instanceof ObjectNode service) {
-                JsonTree.defaultNumber(service, "port", 443);
+                JsonTreeAccessors.defaultNumber(service, "port", 443);
             }
             MatchRulesValidation.setDefaults(webhook.path("rules"));
         }
@@ -47,9 +47,9 @@ final class WebhookConfigurationStrategy extends ObjectStrategy {
         super.validate(configuration, errors);
         Set<String> names = new HashSet<>();
         int index = 0;
-        for (ObjectNode webhook : JsonTree.objects(configuration, "webhooks")) {
+        for (ObjectNode webhook : JsonTreeAccessors.objects(configuration, "webhooks")) {
             FieldPath path = FieldPath.of("webhooks").index(index++);
-            String name = JsonTree.text(webhook, "name");
+            String name = JsonTreeAccessors.text(webhook, "name");
             name(name, path.child("name"), errors);
             if (!name.isEmpty() && !names.add(name)) {
                 errors.duplicate(path.child("name"), webhook.path("name"));
@@ -84,7 +84,7 @@ final class WebhookConfigurationStrategy extends ObjectStrategy {
         if (mutating) {
             ValueValidation.oneOf(webhook, "reinvocationPolicy", List.of("IfNeeded", "Never"), path, errors);
         }
-        long seconds = JsonTree.number(webhook, "timeoutSeconds", 10);
+        long seconds = JsonTreeAccessors.number(webhook, "timeoutSeconds", 10);
         if (seconds < 1 || seconds > 30) {
             errors.invalid(
                     path.child("timeoutSeconds"),
@@ -108,7 +108,7 @@ final class WebhookConfigurationStrategy extends ObjectStrategy {
 
     private static void reviewVersions(JsonNode webhook, FieldPath path, FieldErrors errors) {
         JsonNode versions = webhook.path("admissionReviewVersions");
-        if (JsonTree.isEmpty(versions)) {
+        if (JsonTreeAccessors.isEmpty(versions)) {
             errors.required(path, "must specify one of v1, v1beta1");
             return;
         }

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.json.Json;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -25,11 +25,11 @@ public record AcceptedNames(ObjectNode accepted, String fault, String detail) {
 
         /** @param names as in {@code acceptedNames} */
         public void add(JsonNode names) {
-            add(resources, JsonTree.text(names, "plural"));
-            add(resources, JsonTree.text(names, "singular"));
+            add(resources, JsonTreeAccessors.text(names, "plural"));
+            add(resources, JsonTreeAccessors.text(names, "singular"));
             names.path("shortNames").forEach(name -> add(resources, name.asString("")));
-            add(kinds, JsonTree.text(names, "kind"));
-            add(kinds, JsonTree.text(names, "listKind"));
+            add(kinds, JsonTreeAccessors.text(names, "kind"));
+            add(kinds, JsonTreeAccessors.text(names, "listKind"));
         }
 
         private static void add(Set<String> taken, String name) {
@@ -79,8 +79,8 @@ public record AcceptedNames(ObjectNode accepted, String fault, String detail) {
         }
 
         void one(String field, Set<String> taken, String conflict) {
-            String name = JsonTree.text(wanted, field);
-            String had = JsonTree.text(before, field);
+            String name = JsonTreeAccessors.text(wanted, field);
+            String had = JsonTreeAccessors.text(before, field);
             if (name.equals(had) || !taken.contains(name)) {
                 put(field, name);
             } else {

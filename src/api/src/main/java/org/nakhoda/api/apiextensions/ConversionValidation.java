@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.nakhoda.api.admissionregistration.WebhookClientConfigValidation;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
 import org.nakhoda.api.validation.NameValidation;
@@ -30,7 +30,7 @@ final class ConversionValidation {
             return;
         }
         ValueValidation.oneOf(conversion, "strategy", List.of("None", "Webhook"), CONVERSION, errors);
-        if (JsonTree.text(conversion, "strategy").equals("Webhook")) {
+        if (JsonTreeAccessors.text(conversion, "strategy").equals("Webhook")) {
             config(
                     webhook.path("clientConfig"),
                     old.path("conversion").path("webhook").path("clientConfig"),
@@ -55,7 +55,7 @@ final class ConversionValidation {
         if (url == config.path("service").isObject()) {
             errors.required(CONFIG, "exactly one of url or service is required");
         } else if (url) {
-            WebhookClientConfigValidation.url(JsonTree.text(config, "url"), CONFIG.child("url"), errors);
+            WebhookClientConfigValidation.url(JsonTreeAccessors.text(config, "url"), CONFIG.child("url"), errors);
         } else {
             WebhookClientConfigValidation.service(config.path("service"), CONFIG.child("service"), errors);
         }

@@ -1,6 +1,6 @@
 package org.nakhoda.api.apiextensions;
 
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -9,9 +9,9 @@ public final class CrdConditions {
     private CrdConditions() {}
 
     public static boolean isTrue(JsonNode definition, String type) {
-        for (ObjectNode condition : JsonTree.objects(definition.path("status"), "conditions")) {
-            if (JsonTree.text(condition, "type").equals(type)) {
-                return JsonTree.text(condition, "status").equals("True");
+        for (ObjectNode condition : JsonTreeAccessors.objects(definition.path("status"), "conditions")) {
+            if (JsonTreeAccessors.text(condition, "type").equals(type)) {
+                return JsonTreeAccessors.text(condition, "status").equals("True");
             }
         }
         return false;
@@ -20,16 +20,16 @@ public final class CrdConditions {
     /** @param now becomes the time of the transition, if there is one */
     public static void set(ObjectNode status, String type, boolean holds, String reason, String message, String now) {
         String value = holds ? "True" : "False";
-        for (ObjectNode condition : JsonTree.objects(status, "conditions")) {
-            if (JsonTree.text(condition, "type").equals(type)) {
-                if (!JsonTree.text(condition, "status").equals(value)) {
+        for (ObjectNode condition : JsonTreeAccessors.objects(status, "conditions")) {
+            if (JsonTreeAccessors.text(condition, "type").equals(type)) {
+                if (!JsonTreeAccessors.text(condition, "status").equals(value)) {
                     condition.put("lastTransitionTime", now);
                 }
                 condition.put("status", value).put("reason", reason).put("message", message);
                 return;
             }
         }
-        JsonTree.list(status, "conditions")
+        JsonTreeAccessors.list(status, "conditions")
                 .addObject()
                 .put("type", type)
                 .put("status", value)

@@ -3,7 +3,7 @@ package org.nakhoda.api.apiextensions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
 import tools.jackson.databind.JsonNode;
@@ -62,9 +62,9 @@ public record CrdSchemas(String version, JsonNode schema, boolean status, FieldP
         JsonNode spec = definition.path("spec");
         List<CrdSchemas> all = new ArrayList<>();
         int at = 0;
-        for (ObjectNode version : JsonTree.objects(spec, "versions")) {
+        for (ObjectNode version : JsonTreeAccessors.objects(spec, "versions")) {
             all.add(new CrdSchemas(
-                    JsonTree.text(version, "name"),
+                    JsonTreeAccessors.text(version, "name"),
                     version.path("schema").path("openAPIV3Schema"),
                     version.path("subresources").path("status").isObject(),
                     SPEC.child("versions").index(at++).child("schema", "openAPIV3Schema")));

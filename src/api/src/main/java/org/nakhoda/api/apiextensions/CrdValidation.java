@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
 import org.nakhoda.api.validation.MetadataValidation;
@@ -28,7 +28,7 @@ final class CrdValidation {
     static void names(ObjectNode definition, FieldErrors errors) {
         JsonNode spec = definition.path("spec");
         JsonNode names = spec.path("names");
-        String group = JsonTree.text(spec, "group");
+        String group = JsonTreeAccessors.text(spec, "group");
         if (ValueValidation.required(spec, "group", SPEC, errors)) {
             fault(SPEC.child("group"), spec.path("group"), NameValidation.subdomain(group), errors);
             if (group.indexOf('.') < 0) {
@@ -47,7 +47,7 @@ final class CrdValidation {
         JsonNode spec = definition.path("spec");
         MetadataValidation.nameIs(
                 definition,
-                JsonTree.text(spec, "names", "plural") + "." + JsonTree.text(spec, "group"),
+                JsonTreeAccessors.text(spec, "names", "plural") + "." + JsonTreeAccessors.text(spec, "group"),
                 "must be spec.names.plural+\".\"+spec.group",
                 errors);
     }
@@ -55,17 +55,19 @@ final class CrdValidation {
     /** Names, asked for or accepted. */
     static void wellFormed(JsonNode names, FieldPath path, FieldErrors errors) {
         for (String field : List.of("plural", "singular", "kind", "listKind")) {
-            String name = JsonTree.text(names, field);
+            String name = JsonTreeAccessors.text(names, field);
             if (!name.isEmpty()) {
                 boolean kind = field.equals("kind") || field.equals("listKind");
                 String label = kind ? name.toLowerCase(Locale.ROOT) : name;
                 fault(path.child(field), names.path(field), NameValidation.dns1035Label(label), errors);
             }
         }
-        if (!JsonTree.text(names, "kind").isEmpty()
-                && JsonTree.text(names, "kind").equals(JsonTree.text(names, "listKind"))) {
+        if (!JsonTreeAccessors.text(names, "kind").isEmpty()
+                && JsonTreeAccessors.text(names, "kind").equals(JsonTreeAccessors.text(names, "listKind"))) {
             errors.invalid(
-                    path.child("listKind"), JsonTree.text(names, "listKind"), "kind and listKind may not be the same");
+                    path.child("listKind"),
+                    JsonTreeAccessors.text(names, "listKind"),
+                    "kind and listKind may not be the same");
         }
         for (String field : List.of("shortNames", "categories")) {
             int at = 0;
@@ -81,19 +83,19 @@ final class CrdValidation {
         }
     }
 
-    /** The versions as a whole; {@link CrdVersionValidation} looks at each. */
+    /** The versions as a whole; {@link CrdVersionFeaturesValidation} looks at each. */
     static void versions(JsonNode spec, FieldErrors errors) {
         FieldPath path = SPEC.child("versions");
         Set<String> seen = new HashSet<>();
         int stored = 0;
         int at = 0;
         boolean unique = true;
-        for (ObjectNode version : JsonTree.objects(spec, "versions")) {
+        for (ObjectNode version : JsonTreeAccessors.objects(spec, "versions")) {
             FieldPath here = path.index(at++);
-            String name = JsonTree.text(version, "name");
+            String name = JsonTreeAccessors.text(version, "name");
             fault(here.child("name"), version.path("name"), NameValidation.dns1035Label(name), errors);
             unique &= seen.add(name);
-            stored += JsonTree.flag(version, "storage") ? 1 : 0;
+            stored += JsonTreeAccessors.flag(version, "storage") ? 1 : 0;
             deprecation(version, here, errors);
         }
         if (!unique) {
@@ -114,7 +116,7 @@ final class CrdValidation {
         }
         FieldPath here = path.child("deprecationWarning");
         String text = warning.asString();
-        if (!JsonTree.flag(version, "deprecated")) {
+        if (!JsonTreeAccessors.flag(version, "deprecated")) {
             errors.invalid(here, warning, "can only be set for deprecated versions");
         }
         if (text.isEmpty()) {
@@ -156,9 +158,9 @@ final class CrdValidation {
         for (int i = 0; i < stored.size(); i++) {
             left.put(stored.get(i).asString(""), i);
         }
-        for (ObjectNode version : JsonTree.objects(definition.path("spec"), "versions")) {
-            String name = JsonTree.text(version, "name");
-            if (left.remove(name) == null && JsonTree.flag(version, "storage")) {
+        for (ObjectNode version : JsonTreeAccessors.objects(definition.path("spec"), "versions")) {
+            String name = JsonTreeAccessors.text(version, "name");
+            if (left.remove(name) == null && JsonTreeAccessors.flag(version, "storage")) {
                 errors.invalid(STORED, stored.isArray() ? stored : null, "must have the storage version " + name);
             }
         }
@@ -176,11 +178,13 @@ final class CrdValidation {
 
     /** Groups of Kubernetes' community are not for everybody: somebody must have approved of what is declared there. */
     static void approval(JsonNode definition, FieldErrors errors) {
-        ApiApproval approval = ApiApproval.of(definition);
-        FieldPath path = FieldPath.of("metadata").child("annotations").key(ApiApproval.ANNOTATION);
-        if (approval.state() == ApiApproval.State.MISSING) {
-            errors.required(path, "protected groups must have approval annotation \"" + ApiApproval.ANNOTATION + "\"");
-        } else if (approval.state() == ApiApproval.State.INVALID) {
+        ApiApprovalAnnotation approval = ApiApprovalAnnotation.of(definition);
+        FieldPath path = FieldPath.of("metadata").child("annotations").key(ApiApprovalAnnotation.ANNOTATION);
+        if (approval.state() == ApiApprovalAnnotation.State.MISSING) {
+            errors.required(
+                    path,
+                    "protected groups must have approval annotation \"" + ApiApprovalAnnotation.ANNOTATION + "\"");
+        } else if (approval.state() == ApiApprovalAnnotation.State.INVALID) {
             errors.invalid(path, approval.value(), approval.message());
         }
     }

@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.nakhoda.api.catalogue.Conversion;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.Revision;
 import tools.jackson.databind.node.ObjectNode;
@@ -116,7 +116,7 @@ final class CustomResourceConversion implements Conversion {
     @Override
     public ObjectNode toStorage(ObjectNode object) {
         String stored = versions.storedApiVersion();
-        return JsonTree.text(object, "apiVersion").equals(stored)
+        return JsonTreeAccessors.text(object, "apiVersion").equals(stored)
                 ? object
                 : converted(List.of(object.deepCopy()), stored).get(0);
     }
@@ -126,7 +126,7 @@ final class CustomResourceConversion implements Conversion {
         List<ObjectNode> result = new ArrayList<>(objects);
         List<Integer> others = new ArrayList<>();
         for (int i = 0; i < objects.size(); i++) {
-            if (!JsonTree.text(objects.get(i), "apiVersion").equals(wanted)) {
+            if (!JsonTreeAccessors.text(objects.get(i), "apiVersion").equals(wanted)) {
                 others.add(i);
             }
         }

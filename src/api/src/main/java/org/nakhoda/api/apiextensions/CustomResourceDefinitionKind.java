@@ -2,8 +2,8 @@ package org.nakhoda.api.apiextensions;
 
 import java.util.List;
 import org.nakhoda.api.catalogue.Column;
-import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.ColumnFactories;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.schema.BuiltinSchemas;
@@ -28,7 +28,7 @@ public final class CustomResourceDefinitionKind {
                 .schema(BuiltinSchemas.of(
                         "io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinition"))
                 .strategy(new CustomResourceDefinitionStrategy())
-                .columns(Columns.NAME, createdAt())
+                .columns(ColumnFactories.NAME, createdAt())
                 .build();
     }
 
@@ -39,15 +39,15 @@ public final class CustomResourceDefinitionKind {
                 "",
                 "When the CustomResourceDefinition was created",
                 0,
-                (object, now) -> Columns.node(JsonTree.text(object, "metadata", "creationTimestamp")));
+                (object, now) -> ColumnFactories.node(JsonTreeAccessors.text(object, "metadata", "creationTimestamp")));
     }
 
     /** The names of the versions that are served. */
     static List<String> served(tools.jackson.databind.JsonNode definition) {
         List<String> names = new java.util.ArrayList<>();
-        for (var version : JsonTree.objects(definition.path("spec"), "versions")) {
-            if (JsonTree.flag(version, "served")) {
-                names.add(JsonTree.text(version, "name"));
+        for (var version : JsonTreeAccessors.objects(definition.path("spec"), "versions")) {
+            if (JsonTreeAccessors.flag(version, "served")) {
+                names.add(JsonTreeAccessors.text(version, "name"));
             }
         }
         return names;
@@ -55,9 +55,9 @@ public final class CustomResourceDefinitionKind {
 
     /** The name of the version in which objects are stored; empty if the declaration names none. */
     public static String stored(tools.jackson.databind.JsonNode definition) {
-        for (var version : JsonTree.objects(definition.path("spec"), "versions")) {
-            if (JsonTree.flag(version, "storage")) {
-                return JsonTree.text(version, "name");
+        for (var version : JsonTreeAccessors.objects(definition.path("spec"), "versions")) {
+            if (JsonTreeAccessors.flag(version, "storage")) {
+                return JsonTreeAccessors.text(version, "name");
             }
         }
         return "";

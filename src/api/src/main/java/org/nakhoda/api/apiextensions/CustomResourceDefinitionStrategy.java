@@ -2,7 +2,7 @@ package org.nakhoda.api.apiextensions;
 
 import java.util.List;
 import java.util.Locale;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
 import org.nakhoda.api.validation.FieldErrors;
@@ -24,20 +24,20 @@ final class CustomResourceDefinitionStrategy extends ObjectStrategy {
 
     @Override
     public void setDefaults(ObjectNode definition) {
-        ObjectNode spec = JsonTree.child(definition, "spec");
+        ObjectNode spec = JsonTreeAccessors.child(definition, "spec");
         if (spec.get("names") instanceof ObjectNode names) {
-            String kind = JsonTree.text(names, "kind");
+            String kind = JsonTreeAccessors.text(names, "kind");
             if (!kind.isEmpty()) {
-                JsonTree.defaultText(names, "singular", kind.toLowerCase(Locale.ROOT));
-                JsonTree.defaultText(names, "listKind", kind + "List");
+                JsonTreeAccessors.defaultText(names, "singular", kind.toLowerCase(Locale.ROOT));
+                JsonTreeAccessors.defaultText(names, "listKind", kind + "List");
             }
         }
-        if (JsonTree.absent(spec, "conversion")) {
+        if (JsonTreeAccessors.absent(spec, "conversion")) {
             spec.putObject("conversion").put("strategy", "None");
         }
         JsonNode conversion = spec.path("conversion");
         if (conversion.path("webhook").path("clientConfig").get("service") instanceof ObjectNode service) {
-            JsonTree.defaultNumber(service, "port", 443);
+            JsonTreeAccessors.defaultNumber(service, "port", 443);
         }
     }
 
@@ -49,7 +49,7 @@ final class CustomResourceDefinitionStrategy extends ObjectStrategy {
         if (ValueValidation.required(spec, "scope", SPEC, errors)) {
             ValueValidation.oneOf(spec, "scope", List.of("Cluster", "Namespaced"), SPEC, errors);
         }
-        if (JsonTree.flag(spec, "preserveUnknownFields")) {
+        if (JsonTreeAccessors.flag(spec, "preserveUnknownFields")) {
             errors.invalid(
                     SPEC.child("preserveUnknownFields"),
                     spec.path("preserveUnknownFields"),
@@ -62,8 +62,8 @@ final class CustomResourceDefinitionStrategy extends ObjectStrategy {
 
     private static void validateVersions(JsonNode spec, FieldErrors errors) {
         int at = 0;
-        for (ObjectNode version : JsonTree.objects(spec, "versions")) {
-            CrdVersionValidation.check(version, SPEC.child("versions").index(at++), errors);
+        for (ObjectNode version : JsonTreeAccessors.objects(spec, "versions")) {
+            CrdVersionFeaturesValidation.check(version, SPEC.child("versions").index(at++), errors);
         }
     }
 
@@ -100,8 +100,8 @@ final class CustomResourceDefinitionStrategy extends ObjectStrategy {
         if (old.path("status").has("storedVersions")) {
             CrdValidation.storedVersions(definition, errors);
         }
-        if (ApiApproval.of(old).state() != ApiApproval.State.MISSING
-                && ApiApproval.of(old).state() != ApiApproval.State.INVALID) {
+        if (ApiApprovalAnnotation.of(old).state() != ApiApprovalAnnotation.State.MISSING
+                && ApiApprovalAnnotation.of(old).state() != ApiApprovalAnnotation.State.INVALID) {
             CrdValidation.approval(definition, errors);
         }
     }
@@ -125,19 +125,19 @@ final class CustomResourceDefinitionStrategy extends ObjectStrategy {
     /** Objects of a kind that is to go are deleted, and no new ones are made. The definition waits for that, and only then. */
     @Override
     public void prepareForDelete(ObjectNode definition) {
-        ArrayNode finalizers = JsonTree.list(JsonTree.child(definition, "metadata"), "finalizers");
+        ArrayNode finalizers = JsonTreeAccessors.list(JsonTreeAccessors.child(definition, "metadata"), "finalizers");
         if (finalizers
                 .valueStream()
                 .noneMatch(finalizer -> finalizer.asString("").equals(CustomResourceDefinitionKind.CLEANUP))) {
             finalizers.add(CustomResourceDefinitionKind.CLEANUP);
         }
-        ObjectNode status = JsonTree.child(definition, "status");
+        ObjectNode status = JsonTreeAccessors.child(definition, "status");
         CrdConditions.set(
                 status,
                 "Terminating",
                 true,
                 "InstanceDeletionInProgress",
                 "CustomResource deletion is in progress",
-                JsonTree.text(definition, "metadata", "deletionTimestamp"));
+                JsonTreeAccessors.text(definition, "metadata", "deletionTimestamp"));
     }
 }

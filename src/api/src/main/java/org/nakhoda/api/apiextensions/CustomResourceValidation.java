@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
 import tools.jackson.databind.JsonNode;
@@ -38,7 +38,7 @@ final class CustomResourceValidation {
 
     /** An object that is new. */
     static void judge(JsonNode schema, JsonNode object, FieldErrors errors) {
-        new CustomResourceValidation(errors).value(schema, object, FieldPath.ROOT, CorrelatedValue.NONE);
+        new CustomResourceValidation(errors).value(schema, object, FieldPath.ROOT, ValueWithOldValue.NONE);
         ListTypeValidation.judge(schema, object, FieldPath.ROOT, errors);
     }
 
@@ -50,7 +50,7 @@ final class CustomResourceValidation {
             return;
         }
         new CustomResourceValidation(errors)
-                .value(schema, object, FieldPath.ROOT, CorrelatedValue.of(schema, object, old));
+                .value(schema, object, FieldPath.ROOT, ValueWithOldValue.of(schema, object, old));
         FieldErrors before = new FieldErrors();
         ListTypeValidation.judge(schema, old, FieldPath.ROOT, before);
         if (before.isEmpty()) {
@@ -59,17 +59,17 @@ final class CustomResourceValidation {
     }
 
     void value(JsonNode schema, JsonNode value, FieldPath path) {
-        value(schema, value, path, CorrelatedValue.NONE);
+        value(schema, value, path, ValueWithOldValue.NONE);
     }
 
-    private void value(JsonNode schema, JsonNode value, FieldPath path, CorrelatedValue before) {
-        if (before != CorrelatedValue.NONE && before.unchanged()) {
+    private void value(JsonNode schema, JsonNode value, FieldPath path, ValueWithOldValue before) {
+        if (before != ValueWithOldValue.NONE && before.unchanged()) {
             return;
         }
         if (value.isNull()) {
-            if (!JsonTree.flag(schema, "nullable")
-                    && !JsonTree.text(schema, "type").isEmpty()) {
-                typeFault(path, value, JsonTree.text(schema, "type"));
+            if (!JsonTreeAccessors.flag(schema, "nullable")
+                    && !JsonTreeAccessors.text(schema, "type").isEmpty()) {
+                typeFault(path, value, JsonTreeAccessors.text(schema, "type"));
             }
             return;
         }
@@ -90,14 +90,14 @@ final class CustomResourceValidation {
     }
 
     private boolean typed(JsonNode schema, JsonNode value, FieldPath path) {
-        if (JsonTree.flag(schema, "x-kubernetes-int-or-string")) {
+        if (JsonTreeAccessors.flag(schema, "x-kubernetes-int-or-string")) {
             if (value.isIntegralNumber() || value.isString()) {
                 return true;
             }
             typeFault(path, value, "integer,string");
             return false;
         }
-        String type = JsonTree.text(schema, "type");
+        String type = JsonTreeAccessors.text(schema, "type");
         boolean fits =
                 switch (type) {
                     case "object" -> value.isObject();
@@ -149,15 +149,15 @@ final class CustomResourceValidation {
                     || one.isNumber() && value.isNumber() && one.decimalValue().compareTo(value.decimalValue()) == 0) {
                 return;
             }
-            shown.add(JsonTree.scalar(one));
+            shown.add(JsonTreeAccessors.scalar(one));
         }
         errors.notSupported(path, value, shown);
     }
 
     private void number(JsonNode schema, JsonNode value, FieldPath path) {
         BigDecimal number = value.decimalValue();
-        String format = JsonTree.text(schema, "format");
-        String type = JsonTree.text(schema, "type");
+        String format = JsonTreeAccessors.text(schema, "format");
+        String type = JsonTreeAccessors.text(schema, "type");
         if (type.equals("integer")
                 && (format.equals("int32") && !value.canConvertToInt()
                         || format.equals("int64") && !value.canConvertToLong())) {
@@ -198,7 +198,7 @@ final class CustomResourceValidation {
             return;
         }
         int order = number.compareTo(limit.decimalValue()) * wanted;
-        boolean open = JsonTree.flag(schema, exclusive);
+        boolean open = JsonTreeAccessors.flag(schema, exclusive);
         if (order < 0 || open && order == 0) {
             errors.invalid(
                     path,
@@ -222,18 +222,18 @@ final class CustomResourceValidation {
                     path + " in body should be at least "
                             + schema.path("minLength").asString() + " chars long");
         }
-        String pattern = JsonTree.text(schema, "pattern");
+        String pattern = JsonTreeAccessors.text(schema, "pattern");
         if (!pattern.isEmpty() && !pattern(pattern).matcher(text).find()) {
             errors.invalid(path, value, path + " in body should match '" + pattern + "'");
         }
-        String format = JsonTree.text(schema, "format");
+        String format = JsonTreeAccessors.text(schema, "format");
         if (!format.isEmpty() && !StringFormats.fits(format, text)) {
             errors.typeInvalid(
                     path.toString(), value, path + " in body must be of type " + format + ": \"" + text + "\"");
         }
     }
 
-    private void list(JsonNode schema, JsonNode list, FieldPath path, CorrelatedValue before) {
+    private void list(JsonNode schema, JsonNode list, FieldPath path, ValueWithOldValue before) {
         size(schema, "minItems", "maxItems", list.size(), path, list, "items");
         JsonNode items = schema.path("items");
         for (int i = 0; items.isObject() && i < list.size(); i++) {
@@ -254,15 +254,15 @@ final class CustomResourceValidation {
         }
     }
 
-    private void object(JsonNode schema, ObjectNode object, FieldPath path, CorrelatedValue before) {
+    private void object(JsonNode schema, ObjectNode object, FieldPath path, ValueWithOldValue before) {
         size(schema, "minProperties", "maxProperties", object.size(), path, object, "properties");
         for (JsonNode name : schema.path("required")) {
             if (!object.has(name.asString(""))) {
                 errors.required(path.child(name.asString("")), "");
             }
         }
-        if (JsonTree.flag(schema, "x-kubernetes-embedded-resource")) {
-            EmbeddedResources.judge(object, path, errors);
+        if (JsonTreeAccessors.flag(schema, "x-kubernetes-embedded-resource")) {
+            EmbeddedResourceValidation.judge(object, path, errors);
         }
         JsonNode properties = schema.path("properties");
         JsonNode additional = schema.path("additionalProperties");

@@ -2,10 +2,10 @@ package org.nakhoda.api.apiextensions;
 
 import java.util.HashMap;
 import java.util.Map;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.schema.Schema;
-import org.nakhoda.api.schema.SchemaConformance;
+import org.nakhoda.api.schema.SchemaConformanceResult;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -16,23 +16,25 @@ final class CustomResourceVersions {
     private final String kind;
     private final String stored;
     private final VersionConverter converter;
-    private final CrdGeneration generation;
+    private final CrdVersionsSnapshot generation;
     private final Map<String, Shape> shapes = new HashMap<>();
 
     /** What a version's schema makes of an object. */
     private record Shape(JsonNode declared, Schema schema) {}
 
-    CustomResourceVersions(JsonNode definition, VersionConverter converter, CrdGeneration generation) {
+    CustomResourceVersions(JsonNode definition, VersionConverter converter, CrdVersionsSnapshot generation) {
         JsonNode spec = definition.path("spec");
-        this.group = JsonTree.text(spec, "group");
-        this.resource = new GroupResource(group, JsonTree.text(spec, "names", "plural"));
-        this.kind = JsonTree.text(spec, "names", "kind");
+        this.group = JsonTreeAccessors.text(spec, "group");
+        this.resource = new GroupResource(group, JsonTreeAccessors.text(spec, "names", "plural"));
+        this.kind = JsonTreeAccessors.text(spec, "names", "kind");
         this.stored = CustomResourceDefinitionKind.stored(definition);
         this.converter = converter;
         this.generation = generation;
-        for (ObjectNode version : JsonTree.objects(spec, "versions")) {
+        for (ObjectNode version : JsonTreeAccessors.objects(spec, "versions")) {
             JsonNode declared = version.path("schema").path("openAPIV3Schema");
-            shapes.put(apiVersion(JsonTree.text(version, "name")), new Shape(declared, CustomSchema.ofKind(declared)));
+            shapes.put(
+                    apiVersion(JsonTreeAccessors.text(version, "name")),
+                    new Shape(declared, CrdStructuralSchema.ofKind(declared)));
         }
     }
 
@@ -56,7 +58,7 @@ final class CustomResourceVersions {
         return converter;
     }
 
-    CrdGeneration generation() {
+    CrdVersionsSnapshot generation() {
         return generation;
     }
 
@@ -70,15 +72,15 @@ final class CustomResourceVersions {
      * object is cut down to its metadata because somebody forgot where it is stored.
      */
     void prune(ObjectNode object) {
-        Shape shape = shapes.get(JsonTree.text(object, "apiVersion"));
+        Shape shape = shapes.get(JsonTreeAccessors.text(object, "apiVersion"));
         if (shape != null) {
-            SchemaConformance.check(shape.schema(), object);
+            SchemaConformanceResult.check(shape.schema(), object);
         }
     }
 
     /** Adds the defaults of an object's version. */
     void complete(ObjectNode object) {
-        Shape shape = shapes.get(JsonTree.text(object, "apiVersion"));
+        Shape shape = shapes.get(JsonTreeAccessors.text(object, "apiVersion"));
         if (shape != null) {
             CustomResourceStrategy.fillIn(shape.declared(), object);
         }

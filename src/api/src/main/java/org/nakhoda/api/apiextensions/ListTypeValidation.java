@@ -3,7 +3,7 @@ package org.nakhoda.api.apiextensions;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
@@ -32,13 +32,13 @@ final class ListTypeValidation {
     }
 
     private static void list(JsonNode schema, JsonNode list, FieldPath path, FieldErrors errors) {
-        String type = JsonTree.text(schema, "x-kubernetes-list-type");
+        String type = JsonTreeAccessors.text(schema, "x-kubernetes-list-type");
         boolean map = type.equals("map");
         Set<Object> seen = new HashSet<>();
         for (int i = 0; i < list.size(); i++) {
             JsonNode item = list.get(i);
             if (map || type.equals("set")) {
-                Object identity = map ? CorrelatedValue.keys(schema, item) : item;
+                Object identity = map ? ValueWithOldValue.keys(schema, item) : item;
                 if (!seen.add(identity)) {
                     errors.duplicate(path.index(i), map ? shownKeys(schema, item) : item);
                 }

@@ -2,7 +2,7 @@ package org.nakhoda.api.apiextensions;
 
 import java.util.Map;
 import java.util.Set;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
 import tools.jackson.databind.JsonNode;
@@ -18,7 +18,7 @@ final class SchemaDefaultValidation {
     }
 
     private static void walk(JsonNode schema, FieldPath path, boolean root, boolean identity, FieldErrors errors) {
-        boolean resource = root || JsonTree.flag(schema, "x-kubernetes-embedded-resource");
+        boolean resource = root || JsonTreeAccessors.flag(schema, "x-kubernetes-embedded-resource");
         JsonNode value = schema.path("default");
         if (schema.hasNonNull("default")) {
             FieldPath place = path.child("default");
@@ -47,10 +47,10 @@ final class SchemaDefaultValidation {
             return false;
         }
         JsonNode additional = schema.path("additionalProperties");
-        boolean open = JsonTree.flag(schema, "x-kubernetes-preserve-unknown-fields")
+        boolean open = JsonTreeAccessors.flag(schema, "x-kubernetes-preserve-unknown-fields")
                 || additional.isBoolean() && additional.asBoolean()
-                || JsonTree.flag(schema, "x-kubernetes-int-or-string");
-        boolean embedded = JsonTree.flag(schema, "x-kubernetes-embedded-resource");
+                || JsonTreeAccessors.flag(schema, "x-kubernetes-int-or-string");
+        boolean embedded = JsonTreeAccessors.flag(schema, "x-kubernetes-embedded-resource");
         for (Map.Entry<String, JsonNode> field : value.properties()) {
             JsonNode known = schema.path("properties").path(field.getKey());
             JsonNode declared = known.isObject() ? known : additional;

@@ -4,7 +4,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
 import tools.jackson.databind.JsonNode;
@@ -37,7 +37,7 @@ final class SchemaKeywordValidation {
     }
 
     static void judge(JsonNode schema, FieldPath path, FieldErrors errors) {
-        if (JsonTree.flag(schema, "nullable")) {
+        if (JsonTreeAccessors.flag(schema, "nullable")) {
             errors.forbidden(path + ".nullable", "nullable cannot be true at the root");
         }
         new SchemaKeywordValidation(errors).judge(schema, new SchemaLocation(path, null, false), true);
@@ -57,7 +57,7 @@ final class SchemaKeywordValidation {
                     place.identity() ? "inside additionalProperties applying to object metadata" : place.noDefaults();
             judge(additional, new SchemaLocation(path.child("additionalProperties"), why, place.identity()), false);
         }
-        boolean resource = root || JsonTree.flag(schema, "x-kubernetes-embedded-resource");
+        boolean resource = root || JsonTreeAccessors.flag(schema, "x-kubernetes-embedded-resource");
         for (Map.Entry<String, JsonNode> property : properties.properties()) {
             String name = property.getKey();
             FieldPath here = path.child("properties").key(name);
@@ -83,7 +83,7 @@ final class SchemaKeywordValidation {
 
     private void plain(JsonNode schema, SchemaLocation place) {
         FieldPath path = place.path();
-        String type = JsonTree.text(schema, "type");
+        String type = JsonTreeAccessors.text(schema, "type");
         if (type.equals("null")) {
             errors.forbidden(path.child("type"), "type cannot be set to null, use nullable as an alternative");
         } else if (!type.isEmpty() && !TYPES.contains(type)) {
@@ -100,10 +100,10 @@ final class SchemaKeywordValidation {
         if (schema.path("items").isArray()) {
             errors.forbidden(path.child("items"), "items must be a schema object and not an array");
         }
-        if (place.identity() && JsonTree.flag(schema, "x-kubernetes-embedded-resource")) {
+        if (place.identity() && JsonTreeAccessors.flag(schema, "x-kubernetes-embedded-resource")) {
             errors.forbidden(path.child("x-kubernetes-embedded-resource"), "must not be used inside of resource meta");
         }
-        if (JsonTree.flag(schema, "uniqueItems")) {
+        if (JsonTreeAccessors.flag(schema, "uniqueItems")) {
             errors.forbidden(
                     path.child("uniqueItems"),
                     "uniqueItems cannot be set to true since the runtime complexity becomes quadratic");
@@ -125,7 +125,7 @@ final class SchemaKeywordValidation {
         if (!schema.has(keyword)) {
             return false;
         }
-        String type = JsonTree.text(schema, "type");
+        String type = JsonTreeAccessors.text(schema, "type");
         String detail = "must be " + wanted + " if " + keyword + " is specified";
         if (type.isEmpty()) {
             errors.required(path.child("type"), detail);
@@ -136,13 +136,13 @@ final class SchemaKeywordValidation {
     }
 
     private void oneOf(String keyword, List<String> known, JsonNode schema, FieldPath path) {
-        if (!known.contains(JsonTree.text(schema, keyword))) {
+        if (!known.contains(JsonTreeAccessors.text(schema, keyword))) {
             errors.notSupported(path.child(keyword), schema.path(keyword), known);
         }
     }
 
     private void listType(JsonNode schema, FieldPath path) {
-        String type = JsonTree.text(schema, LIST_TYPE);
+        String type = JsonTreeAccessors.text(schema, LIST_TYPE);
         JsonNode items = schema.path("items");
         if (of("array", LIST_TYPE, schema, path)) {
             oneOf(LIST_TYPE, LIST_TYPES, schema, path);
@@ -161,7 +161,7 @@ final class SchemaKeywordValidation {
         if (type.equals("map")) {
             map(schema, items, path);
         }
-        if ((type.equals("map") || type.equals("set")) && JsonTree.flag(items, "nullable")) {
+        if ((type.equals("map") || type.equals("set")) && JsonTreeAccessors.flag(items, "nullable")) {
             errors.forbidden(
                     path.child("items", "nullable"), "cannot be nullable when x-kubernetes-list-type is " + type);
         }
@@ -170,12 +170,12 @@ final class SchemaKeywordValidation {
     /** Elements of a set have no parts of their own to merge. */
     private void wholeItems(JsonNode items, FieldPath path) {
         String detail = "must be atomic as item of a list with x-kubernetes-list-type=set";
-        String type = JsonTree.text(items, "type");
-        String list = JsonTree.text(items, LIST_TYPE);
+        String type = JsonTreeAccessors.text(items, "type");
+        String list = JsonTreeAccessors.text(items, LIST_TYPE);
         if (type.equals("array") && !list.isEmpty() && !list.equals("atomic")) {
             errors.invalid(path.child(LIST_TYPE), items.path(LIST_TYPE), detail);
         } else if (type.equals("object")
-                && !JsonTree.text(items, "x-kubernetes-map-type").equals("atomic")) {
+                && !JsonTreeAccessors.text(items, "x-kubernetes-map-type").equals("atomic")) {
             errors.invalid(path.child("x-kubernetes-map-type"), items.get("x-kubernetes-map-type"), detail);
         }
     }
@@ -188,7 +188,7 @@ final class SchemaKeywordValidation {
             errors.required(path.child("items"), "must have a schema if x-kubernetes-list-type is map");
             return;
         }
-        String type = JsonTree.text(items, "type");
+        String type = JsonTreeAccessors.text(items, "type");
         if (!type.equals("object")) {
             errors.invalid(
                     path.child("items", "type"),
@@ -217,7 +217,7 @@ final class SchemaKeywordValidation {
     }
 
     private void key(JsonNode property, boolean required, FieldPath path) {
-        String type = JsonTree.text(property, "type");
+        String type = JsonTreeAccessors.text(property, "type");
         if (type.equals("array") || type.equals("object")) {
             errors.invalid(
                     path.child("type"), type, "must be a scalar type if parent array's x-kubernetes-list-type is map");
@@ -227,7 +227,7 @@ final class SchemaKeywordValidation {
                     path.child("default"),
                     "this property is in x-kubernetes-list-map-keys, so it must have a default or be a required property");
         }
-        if (JsonTree.flag(property, "nullable")) {
+        if (JsonTreeAccessors.flag(property, "nullable")) {
             errors.forbidden(
                     path.child("nullable"), "this property is in x-kubernetes-list-map-keys, so it cannot be nullable");
         }

@@ -105,7 +105,7 @@ final class StringFormats {
 
     private static boolean isDuration(String text) {
         try {
-            return FormattedDuration.parse(text) != null;
+            return DurationFormatParser.parse(text) != null;
         } catch (IllegalArgumentException e) {
             return false;
         }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
 import tools.jackson.databind.JsonNode;
@@ -90,7 +90,7 @@ final class StructuralSchemaCheck {
     }
 
     private void invariants(JsonNode schema, Level level, FieldPath path) {
-        String type = JsonTree.text(schema, "type");
+        String type = JsonTreeAccessors.text(schema, "type");
         if (type.equals("array") && !schema.path("items").isObject()) {
             errors.required(path.child("items"), "must be specified");
         }
@@ -119,24 +119,24 @@ final class StructuralSchemaCheck {
     }
 
     private void extensions(JsonNode schema, FieldPath path) {
-        if (!JsonTree.flag(schema, "x-kubernetes-int-or-string")) {
+        if (!JsonTreeAccessors.flag(schema, "x-kubernetes-int-or-string")) {
             return;
         }
         for (String other : List.of("x-kubernetes-preserve-unknown-fields", "x-kubernetes-embedded-resource")) {
-            if (JsonTree.flag(schema, other)) {
+            if (JsonTreeAccessors.flag(schema, other)) {
                 errors.invalid(
                         path.child(other), schema.path(other), "must be false if x-kubernetes-int-or-string is true");
             }
         }
-        if (!JsonTree.text(schema, "type").isEmpty()) {
+        if (!JsonTreeAccessors.text(schema, "type").isEmpty()) {
             errors.invalid(
                     path.child("type"), schema.path("type"), "must be empty if x-kubernetes-int-or-string is true");
         }
     }
 
     private void types(JsonNode schema, String type, Level level, FieldPath path) {
-        boolean open = JsonTree.flag(schema, "x-kubernetes-preserve-unknown-fields");
-        boolean embedded = JsonTree.flag(schema, "x-kubernetes-embedded-resource");
+        boolean open = JsonTreeAccessors.flag(schema, "x-kubernetes-preserve-unknown-fields");
+        boolean embedded = JsonTreeAccessors.flag(schema, "x-kubernetes-embedded-resource");
         if (embedded && !type.equals("object")) {
             String detail = "must be object if x-kubernetes-embedded-resource is true";
             if (type.isEmpty()) {
@@ -144,7 +144,7 @@ final class StructuralSchemaCheck {
             } else {
                 errors.invalid(path.child("type"), type, detail);
             }
-        } else if (type.isEmpty() && !open && !JsonTree.flag(schema, "x-kubernetes-int-or-string")) {
+        } else if (type.isEmpty() && !open && !JsonTreeAccessors.flag(schema, "x-kubernetes-int-or-string")) {
             errors.required(path.child("type"), level.untyped);
         }
         if (embedded && schema.has("additionalProperties")) {
@@ -163,17 +163,17 @@ final class StructuralSchemaCheck {
     }
 
     private void metadata(JsonNode schema, Level level, FieldPath path) {
-        if (level != Level.ROOT && !JsonTree.flag(schema, "x-kubernetes-embedded-resource")) {
+        if (level != Level.ROOT && !JsonTreeAccessors.flag(schema, "x-kubernetes-embedded-resource")) {
             return;
         }
         JsonNode properties = schema.path("properties");
         for (String field : List.of("kind", "apiVersion", "metadata")) {
             String wanted = field.equals("metadata") ? "object" : "string";
             if (properties.has(field)
-                    && !JsonTree.text(properties.path(field), "type").equals(wanted)) {
+                    && !JsonTreeAccessors.text(properties.path(field), "type").equals(wanted)) {
                 errors.invalid(
                         path.child("properties").key(field).child("type"),
-                        JsonTree.text(properties.path(field), "type"),
+                        JsonTreeAccessors.text(properties.path(field), "type"),
                         "must be " + wanted);
             }
         }
@@ -196,7 +196,7 @@ final class StructuralSchemaCheck {
     }
 
     private static boolean isOnly(JsonNode schema, String type) {
-        return schema.size() == 1 && JsonTree.text(schema, "type").equals(type);
+        return schema.size() == 1 && JsonTreeAccessors.text(schema, "type").equals(type);
     }
 
     private void restrictions(JsonNode schema, FieldPath path, boolean knownAny, boolean knownFirstOfAll) {
@@ -214,7 +214,7 @@ final class StructuralSchemaCheck {
         if (schema.path("not").isObject()) {
             restriction(schema.path("not"), path.child("not"), false);
         }
-        String pattern = JsonTree.text(schema, "pattern");
+        String pattern = JsonTreeAccessors.text(schema, "pattern");
         if (!pattern.isEmpty()) {
             try {
                 CustomResourceValidation.pattern(pattern);

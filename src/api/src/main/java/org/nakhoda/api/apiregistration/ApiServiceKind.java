@@ -1,7 +1,7 @@
 package org.nakhoda.api.apiregistration;
 
-import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.ColumnFactories;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.schema.BuiltinSchemas;
 import tools.jackson.databind.JsonNode;
@@ -21,25 +21,27 @@ public final class ApiServiceKind {
                 .schema(BuiltinSchemas.of("io.k8s.kube-aggregator.pkg.apis.apiregistration.v1.APIService"))
                 .strategy(new ApiServiceStrategy())
                 .columns(
-                        Columns.NAME,
-                        Columns.text("Service", "The service that serves it", ApiServiceKind::service),
-                        Columns.text("Available", "Whether the API is available", ApiServiceKind::available),
-                        Columns.AGE)
+                        ColumnFactories.NAME,
+                        ColumnFactories.text("Service", "The service that serves it", ApiServiceKind::service),
+                        ColumnFactories.text("Available", "Whether the API is available", ApiServiceKind::available),
+                        ColumnFactories.AGE)
                 .build();
     }
 
     private static String service(ObjectNode apiService) {
         JsonNode service = apiService.path("spec").path("service");
         return service.isObject()
-                ? JsonTree.text(service, "namespace") + "/" + JsonTree.text(service, "name")
+                ? JsonTreeAccessors.text(service, "namespace") + "/" + JsonTreeAccessors.text(service, "name")
                 : "Local";
     }
 
     private static String available(ObjectNode apiService) {
-        for (ObjectNode condition : JsonTree.objects(apiService.path("status"), "conditions")) {
-            if (JsonTree.text(condition, "type").equals("Available")) {
-                String status = JsonTree.text(condition, "status");
-                return status.equals("True") ? status : status + " (" + JsonTree.text(condition, "reason") + ")";
+        for (ObjectNode condition : JsonTreeAccessors.objects(apiService.path("status"), "conditions")) {
+            if (JsonTreeAccessors.text(condition, "type").equals("Available")) {
+                String status = JsonTreeAccessors.text(condition, "status");
+                return status.equals("True")
+                        ? status
+                        : status + " (" + JsonTreeAccessors.text(condition, "reason") + ")";
             }
         }
         return "Unknown";

@@ -3,7 +3,7 @@ package org.nakhoda.api.apiregistration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
 import org.nakhoda.api.validation.ConditionValidation;
@@ -31,7 +31,7 @@ final class ApiServiceStrategy extends ObjectStrategy {
     @Override
     public void setDefaults(ObjectNode apiService) {
         if (apiService.path("spec").get("service") instanceof ObjectNode service) {
-            JsonTree.defaultNumber(service, "port", 443);
+            JsonTreeAccessors.defaultNumber(service, "port", 443);
         }
     }
 
@@ -57,8 +57,8 @@ final class ApiServiceStrategy extends ObjectStrategy {
     public void validate(ObjectNode apiService, FieldErrors errors) {
         super.validate(apiService, errors);
         JsonNode spec = apiService.path("spec");
-        String group = JsonTree.text(spec, "group");
-        String version = JsonTree.text(spec, "version");
+        String group = JsonTreeAccessors.text(spec, "group");
+        String version = JsonTreeAccessors.text(spec, "version");
         MetadataValidation.nameIs(apiService, version + "." + group, "must be `spec.version+\".\"+spec.group`", errors);
         if (group.isEmpty() && !version.equals("v1")) {
             errors.required(SPEC.child("group"), "only v1 has no group");
@@ -74,8 +74,8 @@ final class ApiServiceStrategy extends ObjectStrategy {
         between(spec, "groupPriorityMinimum", 20000, errors);
         between(spec, "versionPriority", 1000, errors);
         JsonNode service = spec.path("service");
-        boolean bundled = !JsonTree.text(spec, "caBundle").isEmpty();
-        boolean unverified = JsonTree.flag(spec, "insecureSkipTLSVerify");
+        boolean bundled = !JsonTreeAccessors.text(spec, "caBundle").isEmpty();
+        boolean unverified = JsonTreeAccessors.flag(spec, "insecureSkipTLSVerify");
         if (!service.isObject()) {
             if (bundled) {
                 errors.invalid(
@@ -105,8 +105,8 @@ final class ApiServiceStrategy extends ObjectStrategy {
         super.validateStatusUpdate(apiService, old, errors);
         FieldPath path = FieldPath.of("status").child("conditions");
         int index = 0;
-        for (ObjectNode condition : JsonTree.objects(apiService.path("status"), "conditions")) {
-            if (!ConditionValidation.STATUSES.contains(JsonTree.text(condition, "status"))) {
+        for (ObjectNode condition : JsonTreeAccessors.objects(apiService.path("status"), "conditions")) {
+            if (!ConditionValidation.STATUSES.contains(JsonTreeAccessors.text(condition, "status"))) {
                 errors.notSupported(
                         path.index(index).child("status"), condition.path("status"), ConditionValidation.STATUSES);
             }
@@ -115,7 +115,7 @@ final class ApiServiceStrategy extends ObjectStrategy {
     }
 
     private static void between(JsonNode spec, String field, int most, FieldErrors errors) {
-        long value = JsonTree.number(spec, field, 0);
+        long value = JsonTreeAccessors.number(spec, field, 0);
         if (value < 1 || value > most) {
             errors.invalid(SPEC.child(field), Long.toString(value), "must be positive and less than " + (most + 1));
         }

@@ -1,8 +1,8 @@
 package org.nakhoda.api.apps;
 
 import java.util.Locale;
-import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.ColumnFactories;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.schema.BuiltinSchemas;
 import tools.jackson.databind.node.ObjectNode;
@@ -17,27 +17,28 @@ public final class ControllerRevisionKind {
                 .schema(BuiltinSchemas.of("io.k8s.api.apps.v1.ControllerRevision"))
                 .strategy(new ControllerRevisionStrategy())
                 .columns(
-                        Columns.NAME,
-                        Columns.text(
+                        ColumnFactories.NAME,
+                        ColumnFactories.text(
                                 "Controller",
                                 "The controller that owns the revision",
                                 ControllerRevisionKind::controller),
-                        Columns.number("Revision", "Revision number", o -> JsonTree.number(o, "revision", 0))
+                        ColumnFactories.number(
+                                        "Revision", "Revision number", o -> JsonTreeAccessors.number(o, "revision", 0))
                                 .as("string"),
-                        Columns.AGE)
+                        ColumnFactories.AGE)
                 .build();
     }
 
     private static String controller(ObjectNode revision) {
-        for (ObjectNode owner : JsonTree.objects(revision.path("metadata"), "ownerReferences")) {
-            if (JsonTree.flag(owner, "controller")) {
-                String apiVersion = JsonTree.text(owner, "apiVersion");
+        for (ObjectNode owner : JsonTreeAccessors.objects(revision.path("metadata"), "ownerReferences")) {
+            if (JsonTreeAccessors.flag(owner, "controller")) {
+                String apiVersion = JsonTreeAccessors.text(owner, "apiVersion");
                 int slash = apiVersion.indexOf('/');
-                String kind = JsonTree.text(owner, "kind").toLowerCase(Locale.ROOT);
+                String kind = JsonTreeAccessors.text(owner, "kind").toLowerCase(Locale.ROOT);
                 return (slash < 0 ? kind : kind + "." + apiVersion.substring(0, slash)) + "/"
-                        + JsonTree.text(owner, "name");
+                        + JsonTreeAccessors.text(owner, "name");
             }
         }
-        return Columns.NONE;
+        return ColumnFactories.NONE;
     }
 }

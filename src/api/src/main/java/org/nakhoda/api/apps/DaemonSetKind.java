@@ -1,7 +1,7 @@
 package org.nakhoda.api.apps;
 
-import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.ColumnFactories;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.core.WorkloadColumns;
 import org.nakhoda.api.schema.BuiltinSchemas;
@@ -19,35 +19,35 @@ public final class DaemonSetKind {
                 .schema(BuiltinSchemas.of("io.k8s.api.apps.v1.DaemonSet"))
                 .strategy(new DaemonSetStrategy())
                 .columns(
-                        Columns.NAME,
-                        Columns.number(
+                        ColumnFactories.NAME,
+                        ColumnFactories.number(
                                 "Desired",
                                 "Nodes that should run the pod",
-                                o -> JsonTree.number(o.path("status"), "desiredNumberScheduled", 0)),
-                        Columns.number(
+                                o -> JsonTreeAccessors.number(o.path("status"), "desiredNumberScheduled", 0)),
+                        ColumnFactories.number(
                                 "Current",
                                 "Nodes that run it",
-                                o -> JsonTree.number(o.path("status"), "currentNumberScheduled", 0)),
-                        Columns.number(
+                                o -> JsonTreeAccessors.number(o.path("status"), "currentNumberScheduled", 0)),
+                        ColumnFactories.number(
                                 "Ready",
                                 "Nodes on which it is ready",
-                                o -> JsonTree.number(o.path("status"), "numberReady", 0)),
-                        Columns.number(
+                                o -> JsonTreeAccessors.number(o.path("status"), "numberReady", 0)),
+                        ColumnFactories.number(
                                 "Up-to-date",
                                 "Nodes with a pod of the current template",
-                                o -> JsonTree.number(o.path("status"), "updatedNumberScheduled", 0)),
-                        Columns.number(
+                                o -> JsonTreeAccessors.number(o.path("status"), "updatedNumberScheduled", 0)),
+                        ColumnFactories.number(
                                 "Available",
                                 "Nodes on which it has been ready for minReadySeconds",
-                                o -> JsonTree.number(o.path("status"), "numberAvailable", 0)),
-                        Columns.text(
+                                o -> JsonTreeAccessors.number(o.path("status"), "numberAvailable", 0)),
+                        ColumnFactories.text(
                                 "Node Selector",
                                 "Labels of the nodes that should run it",
-                                o -> Columns.labels(o.path("spec")
+                                o -> ColumnFactories.labels(o.path("spec")
                                         .path("template")
                                         .path("spec")
                                         .path("nodeSelector"))),
-                        Columns.AGE,
+                        ColumnFactories.AGE,
                         WorkloadColumns.CONTAINERS,
                         WorkloadColumns.IMAGES,
                         WorkloadColumns.SELECTOR)

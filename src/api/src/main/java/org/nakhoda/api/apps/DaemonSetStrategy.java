@@ -2,8 +2,8 @@ package org.nakhoda.api.apps;
 
 import java.time.Instant;
 import java.util.List;
-import org.nakhoda.api.catalogue.JsonTree;
-import org.nakhoda.api.core.ReplicaCountValidation;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
+import org.nakhoda.api.core.ReplicaStatusValidation;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
@@ -20,7 +20,7 @@ final class DaemonSetStrategy extends WorkloadStrategy {
     @Override
     public void setDefaults(ObjectNode set) {
         super.setDefaults(set);
-        ObjectNode annotations = JsonTree.child(JsonTree.child(set, "metadata"), "annotations");
+        ObjectNode annotations = JsonTreeAccessors.child(JsonTreeAccessors.child(set, "metadata"), "annotations");
         if (!annotations.has(TEMPLATE_GENERATION)) {
             annotations.put(TEMPLATE_GENERATION, "0");
         }
@@ -29,7 +29,8 @@ final class DaemonSetStrategy extends WorkloadStrategy {
     @Override
     public void prepareForCreate(ObjectNode set, Instant now) {
         super.prepareForCreate(set, now);
-        JsonTree.child(JsonTree.child(set, "metadata"), "annotations").put(TEMPLATE_GENERATION, "1");
+        JsonTreeAccessors.child(JsonTreeAccessors.child(set, "metadata"), "annotations")
+                .put(TEMPLATE_GENERATION, "1");
     }
 
     @Override
@@ -41,7 +42,7 @@ final class DaemonSetStrategy extends WorkloadStrategy {
                 .asString("");
         if (before.matches("[0-9]{1,18}")) {
             boolean changed = !template(set).equals(template(old));
-            JsonTree.child(JsonTree.child(set, "metadata"), "annotations")
+            JsonTreeAccessors.child(JsonTreeAccessors.child(set, "metadata"), "annotations")
                     .put(TEMPLATE_GENERATION, Long.toString(Long.parseLong(before) + (changed ? 1 : 0)));
         }
     }
@@ -50,21 +51,21 @@ final class DaemonSetStrategy extends WorkloadStrategy {
     @Override
     public void prepareForStatusUpdate(ObjectNode set, ObjectNode old, Instant now) {
         super.prepareForStatusUpdate(set, old, now);
-        JsonTree.carry(
-                JsonTree.child(JsonTree.child(old, "metadata"), "annotations"),
-                JsonTree.child(JsonTree.child(set, "metadata"), "annotations"),
+        JsonTreeAccessors.carry(
+                JsonTreeAccessors.child(JsonTreeAccessors.child(old, "metadata"), "annotations"),
+                JsonTreeAccessors.child(JsonTreeAccessors.child(set, "metadata"), "annotations"),
                 TEMPLATE_GENERATION);
     }
 
     @Override
     void specDefaults(ObjectNode spec) {
-        JsonTree.defaultNumber(spec, "revisionHistoryLimit", 10);
-        ObjectNode strategy = JsonTree.child(spec, "updateStrategy");
-        JsonTree.defaultText(strategy, "type", "RollingUpdate");
-        if (JsonTree.text(strategy, "type").equals("RollingUpdate")) {
-            ObjectNode rolling = JsonTree.child(strategy, "rollingUpdate");
-            JsonTree.defaultNumber(rolling, "maxUnavailable", 1);
-            JsonTree.defaultNumber(rolling, "maxSurge", 0);
+        JsonTreeAccessors.defaultNumber(spec, "revisionHistoryLimit", 10);
+        ObjectNode strategy = JsonTreeAccessors.child(spec, "updateStrategy");
+        JsonTreeAccessors.defaultText(strategy, "type", "RollingUpdate");
+        if (JsonTreeAccessors.text(strategy, "type").equals("RollingUpdate")) {
+            ObjectNode rolling = JsonTreeAccessors.child(strategy, "rollingUpdate");
+            JsonTreeAccessors.defaultNumber(rolling, "maxUnavailable", 1);
+            JsonTreeAccessors.defaultNumber(rolling, "maxSurge", 0);
         }
     }
 
@@ -124,7 +125,7 @@ final class DaemonSetStrategy extends WorkloadStrategy {
                 "numberUnavailable")) {
             ValueValidation.notNegative(set.path("status"), count, FieldPath.of("status"), errors);
         }
-        ReplicaCountValidation.collisions(set, old, errors);
+        ReplicaStatusValidation.collisions(set, old, errors);
     }
 
     @Override

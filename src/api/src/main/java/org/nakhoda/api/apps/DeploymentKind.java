@@ -1,7 +1,7 @@
 package org.nakhoda.api.apps;
 
-import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.ColumnFactories;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.catalogue.ScalePaths;
 import org.nakhoda.api.core.WorkloadColumns;
@@ -21,23 +21,23 @@ public final class DeploymentKind {
                 .schema(BuiltinSchemas.of("io.k8s.api.apps.v1.Deployment"))
                 .strategy(new DeploymentStrategy())
                 .columns(
-                        Columns.NAME,
-                        Columns.text(
+                        ColumnFactories.NAME,
+                        ColumnFactories.text(
                                 "Ready",
                                 "Ready pods out of the desired number",
-                                o -> JsonTree.number(o.path("status"), "readyReplicas", 0) + "/"
-                                        + JsonTree.number(o.path("spec"), "replicas", 0)),
-                        Columns.number(
+                                o -> JsonTreeAccessors.number(o.path("status"), "readyReplicas", 0) + "/"
+                                        + JsonTreeAccessors.number(o.path("spec"), "replicas", 0)),
+                        ColumnFactories.number(
                                         "Up-to-date",
                                         "Pods of the current template",
-                                        o -> JsonTree.number(o.path("status"), "updatedReplicas", 0))
+                                        o -> JsonTreeAccessors.number(o.path("status"), "updatedReplicas", 0))
                                 .as("string"),
-                        Columns.number(
+                        ColumnFactories.number(
                                         "Available",
                                         "Pods that have been ready for minReadySeconds",
-                                        o -> JsonTree.number(o.path("status"), "availableReplicas", 0))
+                                        o -> JsonTreeAccessors.number(o.path("status"), "availableReplicas", 0))
                                 .as("string"),
-                        Columns.AGE,
+                        ColumnFactories.AGE,
                         WorkloadColumns.CONTAINERS,
                         WorkloadColumns.IMAGES,
                         WorkloadColumns.SELECTOR)

@@ -1,9 +1,9 @@
 package org.nakhoda.api.apps;
 
 import java.util.List;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.core.PodWarnings;
-import org.nakhoda.api.core.ReplicaCountValidation;
+import org.nakhoda.api.core.ReplicaStatusValidation;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
@@ -31,17 +31,17 @@ final class DeploymentStrategy extends WorkloadStrategy {
 
     @Override
     void specDefaults(ObjectNode spec) {
-        JsonTree.defaultNumber(spec, "replicas", 1);
-        JsonTree.defaultNumber(spec, "revisionHistoryLimit", 10);
-        JsonTree.defaultNumber(spec, "progressDeadlineSeconds", 600);
-        ObjectNode strategy = JsonTree.child(spec, "strategy");
-        JsonTree.defaultText(strategy, "type", "RollingUpdate");
-        if (JsonTree.text(strategy, "type").equals("RollingUpdate")) {
-            ObjectNode rolling = JsonTree.child(strategy, "rollingUpdate");
-            if (JsonTree.absent(rolling, "maxUnavailable")) {
+        JsonTreeAccessors.defaultNumber(spec, "replicas", 1);
+        JsonTreeAccessors.defaultNumber(spec, "revisionHistoryLimit", 10);
+        JsonTreeAccessors.defaultNumber(spec, "progressDeadlineSeconds", 600);
+        ObjectNode strategy = JsonTreeAccessors.child(spec, "strategy");
+        JsonTreeAccessors.defaultText(strategy, "type", "RollingUpdate");
+        if (JsonTreeAccessors.text(strategy, "type").equals("RollingUpdate")) {
+            ObjectNode rolling = JsonTreeAccessors.child(strategy, "rollingUpdate");
+            if (JsonTreeAccessors.absent(rolling, "maxUnavailable")) {
                 rolling.put("maxUnavailable", "25%");
             }
-            if (JsonTree.absent(rolling, "maxSurge")) {
+            if (JsonTreeAccessors.absent(rolling, "maxSurge")) {
                 rolling.put("maxSurge", "25%");
             }
         }
@@ -54,14 +54,15 @@ final class DeploymentStrategy extends WorkloadStrategy {
         FieldPath path = SPEC.child("strategy");
         type(strategy, List.of("Recreate", "RollingUpdate"), path, errors);
         JsonNode rolling = strategy.path("rollingUpdate");
-        if (JsonTree.text(strategy, "type").equals("Recreate") && rolling.isObject()) {
+        if (JsonTreeAccessors.text(strategy, "type").equals("Recreate") && rolling.isObject()) {
             errors.forbidden(path.child("rollingUpdate"), "may not be specified when strategy `type` is 'Recreate'");
         } else if (rolling.isObject()) {
             rolling(rolling, path.child("rollingUpdate"), errors);
         }
         ValueValidation.notNegative(spec, "progressDeadlineSeconds", SPEC, errors);
         if (spec.has("progressDeadlineSeconds")
-                && JsonTree.number(spec, "progressDeadlineSeconds", 0) <= JsonTree.number(spec, "minReadySeconds", 0)) {
+                && JsonTreeAccessors.number(spec, "progressDeadlineSeconds", 0)
+                        <= JsonTreeAccessors.number(spec, "minReadySeconds", 0)) {
             errors.invalid(
                     SPEC.child("progressDeadlineSeconds"),
                     spec.path("progressDeadlineSeconds"),
@@ -90,8 +91,8 @@ final class DeploymentStrategy extends WorkloadStrategy {
     @Override
     public void validateStatusUpdate(ObjectNode workload, ObjectNode old, FieldErrors errors) {
         super.validateStatusUpdate(workload, old, errors);
-        ReplicaCountValidation.validate(
+        ReplicaStatusValidation.validate(
                 workload, List.of("updatedReplicas", "readyReplicas", "availableReplicas"), errors);
-        ReplicaCountValidation.collisions(workload, old, errors);
+        ReplicaStatusValidation.collisions(workload, old, errors);
     }
 }

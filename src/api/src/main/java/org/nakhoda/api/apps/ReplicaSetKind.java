@@ -1,7 +1,7 @@
 package org.nakhoda.api.apps;
 
-import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.ColumnFactories;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.catalogue.ScalePaths;
 import org.nakhoda.api.core.WorkloadColumns;
@@ -21,15 +21,17 @@ public final class ReplicaSetKind {
                 .schema(BuiltinSchemas.of("io.k8s.api.apps.v1.ReplicaSet"))
                 .strategy(new ReplicaSetStrategy())
                 .columns(
-                        Columns.NAME,
+                        ColumnFactories.NAME,
                         WorkloadColumns.DESIRED_REPLICAS,
                         WorkloadColumns.CURRENT_REPLICAS,
                         WorkloadColumns.READY_REPLICAS,
-                        Columns.AGE,
+                        ColumnFactories.AGE,
                         WorkloadColumns.CONTAINERS,
                         WorkloadColumns.IMAGES,
                         WorkloadColumns.SELECTOR)
-                .selectable("status.replicas", o -> Long.toString(JsonTree.number(o.path("status"), "replicas", 0)))
+                .selectable(
+                        "status.replicas",
+                        o -> Long.toString(JsonTreeAccessors.number(o.path("status"), "replicas", 0)))
                 .build();
     }
 }

@@ -1,9 +1,9 @@
 package org.nakhoda.api.apps;
 
 import java.util.List;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.core.PodWarnings;
-import org.nakhoda.api.core.ReplicaCountValidation;
+import org.nakhoda.api.core.ReplicaStatusValidation;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.validation.FieldErrors;
 import tools.jackson.databind.JsonNode;
@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class ReplicaSetStrategy extends WorkloadStrategy {
     @Override
     void specDefaults(ObjectNode spec) {
-        JsonTree.defaultNumber(spec, "replicas", 1);
+        JsonTreeAccessors.defaultNumber(spec, "replicas", 1);
     }
 
     @Override
@@ -32,7 +32,7 @@ final class ReplicaSetStrategy extends WorkloadStrategy {
     @Override
     public void validateStatusUpdate(ObjectNode workload, ObjectNode old, FieldErrors errors) {
         super.validateStatusUpdate(workload, old, errors);
-        ReplicaCountValidation.validate(
+        ReplicaStatusValidation.validate(
                 workload, List.of("fullyLabeledReplicas", "readyReplicas", "availableReplicas"), errors);
     }
 }

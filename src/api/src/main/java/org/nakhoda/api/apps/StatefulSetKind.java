@@ -1,7 +1,7 @@
 package org.nakhoda.api.apps;
 
-import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.ColumnFactories;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.catalogue.ScalePaths;
 import org.nakhoda.api.core.WorkloadColumns;
@@ -21,13 +21,13 @@ public final class StatefulSetKind {
                 .schema(BuiltinSchemas.of("io.k8s.api.apps.v1.StatefulSet"))
                 .strategy(new StatefulSetStrategy())
                 .columns(
-                        Columns.NAME,
-                        Columns.text(
+                        ColumnFactories.NAME,
+                        ColumnFactories.text(
                                 "Ready",
                                 "Ready pods out of the desired number",
-                                o -> JsonTree.number(o.path("status"), "readyReplicas", 0) + "/"
-                                        + JsonTree.number(o.path("spec"), "replicas", 0)),
-                        Columns.AGE,
+                                o -> JsonTreeAccessors.number(o.path("status"), "readyReplicas", 0) + "/"
+                                        + JsonTreeAccessors.number(o.path("spec"), "replicas", 0)),
+                        ColumnFactories.AGE,
                         WorkloadColumns.CONTAINERS,
                         WorkloadColumns.IMAGES)
                 .build();

@@ -2,9 +2,9 @@ package org.nakhoda.api.apps;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.nakhoda.api.catalogue.JsonTree;
-import org.nakhoda.api.core.ClaimSpecValidation;
-import org.nakhoda.api.core.ReplicaCountValidation;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
+import org.nakhoda.api.core.ReplicaStatusValidation;
+import org.nakhoda.api.core.VolumeClaimSpecValidation;
 import org.nakhoda.api.core.VolumeWarnings;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.validation.FieldErrors;
@@ -33,28 +33,28 @@ final class StatefulSetStrategy extends WorkloadStrategy {
 
     @Override
     void specDefaults(ObjectNode spec) {
-        JsonTree.defaultNumber(spec, "replicas", 1);
-        JsonTree.defaultNumber(spec, "revisionHistoryLimit", 10);
-        JsonTree.defaultText(spec, "podManagementPolicy", "OrderedReady");
-        ObjectNode strategy = JsonTree.child(spec, "updateStrategy");
-        if (JsonTree.text(strategy, "type").isEmpty()) {
-            JsonTree.child(strategy.put("type", "RollingUpdate"), "rollingUpdate");
+        JsonTreeAccessors.defaultNumber(spec, "replicas", 1);
+        JsonTreeAccessors.defaultNumber(spec, "revisionHistoryLimit", 10);
+        JsonTreeAccessors.defaultText(spec, "podManagementPolicy", "OrderedReady");
+        ObjectNode strategy = JsonTreeAccessors.child(spec, "updateStrategy");
+        if (JsonTreeAccessors.text(strategy, "type").isEmpty()) {
+            JsonTreeAccessors.child(strategy.put("type", "RollingUpdate"), "rollingUpdate");
         }
         if (strategy.path("rollingUpdate") instanceof ObjectNode rolling) {
-            JsonTree.defaultNumber(rolling, "partition", 0);
+            JsonTreeAccessors.defaultNumber(rolling, "partition", 0);
         }
-        ObjectNode retention = JsonTree.child(spec, "persistentVolumeClaimRetentionPolicy");
-        JsonTree.defaultText(retention, "whenDeleted", "Retain");
-        JsonTree.defaultText(retention, "whenScaled", "Retain");
-        for (ObjectNode claim : JsonTree.objects(spec, "volumeClaimTemplates")) {
+        ObjectNode retention = JsonTreeAccessors.child(spec, "persistentVolumeClaimRetentionPolicy");
+        JsonTreeAccessors.defaultText(retention, "whenDeleted", "Retain");
+        JsonTreeAccessors.defaultText(retention, "whenScaled", "Retain");
+        for (ObjectNode claim : JsonTreeAccessors.objects(spec, "volumeClaimTemplates")) {
             claim.put("apiVersion", "v1").put("kind", "PersistentVolumeClaim");
-            ClaimSpecValidation.setDefaults(claim);
+            VolumeClaimSpecValidation.setDefaults(claim);
         }
     }
 
     @Override
     void specRules(JsonNode spec, FieldErrors errors) {
-        if (!List.of("OrderedReady", "Parallel").contains(JsonTree.text(spec, "podManagementPolicy"))) {
+        if (!List.of("OrderedReady", "Parallel").contains(JsonTreeAccessors.text(spec, "podManagementPolicy"))) {
             errors.invalid(
                     SPEC.child("podManagementPolicy"),
                     spec.path("podManagementPolicy"),
@@ -62,7 +62,7 @@ final class StatefulSetStrategy extends WorkloadStrategy {
         }
         FieldPath path = SPEC.child("updateStrategy");
         JsonNode strategy = spec.path("updateStrategy");
-        if (!List.of("OnDelete", "RollingUpdate").contains(JsonTree.text(strategy, "type"))) {
+        if (!List.of("OnDelete", "RollingUpdate").contains(JsonTreeAccessors.text(strategy, "type"))) {
             errors.invalid(path, strategy, "must be 'RollingUpdate' or 'OnDelete'");
         }
         ValueValidation.notNegative(strategy.path("rollingUpdate"), "partition", path.child("rollingUpdate"), errors);
@@ -76,13 +76,13 @@ final class StatefulSetStrategy extends WorkloadStrategy {
         } else if (ValueValidation.percent(unavailable) > 100) {
             errors.invalid(path.child("rollingUpdate", "maxUnavailable"), unavailable, "must not be greater than 100%");
         }
-        if (JsonTree.text(strategy, "type").equals("OnDelete") && strategy.has("rollingUpdate")) {
+        if (JsonTreeAccessors.text(strategy, "type").equals("OnDelete") && strategy.has("rollingUpdate")) {
             errors.invalid(
                     path.child("rollingUpdate"),
                     strategy.path("rollingUpdate"),
                     "only allowed for updateStrategy 'RollingUpdate'");
         }
-        String service = JsonTree.text(spec, "serviceName");
+        String service = JsonTreeAccessors.text(spec, "serviceName");
         String fault = service.isEmpty() ? null : NameValidation.dns1035Label(service);
         if (fault != null) {
             errors.invalid(SPEC.child("serviceName"), service, fault);
@@ -104,17 +104,19 @@ final class StatefulSetStrategy extends WorkloadStrategy {
     JsonNode completed(JsonNode spec) {
         JsonNode template = spec.path("template");
         JsonNode pod = template.path("spec");
-        if (JsonTree.isEmpty(spec.path("volumeClaimTemplates")) && !pod.has("hostname") && !pod.has("subdomain")) {
+        if (JsonTreeAccessors.isEmpty(spec.path("volumeClaimTemplates"))
+                && !pod.has("hostname")
+                && !pod.has("subdomain")) {
             return template;
         }
         ObjectNode completed = template.deepCopy().asObject();
-        ObjectNode own = JsonTree.child(completed, "spec");
+        ObjectNode own = JsonTreeAccessors.child(completed, "spec");
         own.remove(List.of("hostname", "subdomain"));
-        for (ObjectNode claim : JsonTree.objects(spec, "volumeClaimTemplates")) {
-            String name = JsonTree.text(claim, "metadata", "name");
+        for (ObjectNode claim : JsonTreeAccessors.objects(spec, "volumeClaimTemplates")) {
+            String name = JsonTreeAccessors.text(claim, "metadata", "name");
             ObjectNode volume = Json.object().put("name", name);
             volume.putObject("persistentVolumeClaim").put("claimName", name);
-            replace(JsonTree.list(own, "volumes"), volume);
+            replace(JsonTreeAccessors.list(own, "volumes"), volume);
         }
         return completed;
     }
@@ -134,8 +136,8 @@ final class StatefulSetStrategy extends WorkloadStrategy {
     public void validateCreate(ObjectNode set, FieldErrors errors) {
         super.validateCreate(set, errors);
         int index = 0;
-        for (ObjectNode claim : JsonTree.objects(set.path("spec"), "volumeClaimTemplates")) {
-            ClaimSpecValidation.validate(
+        for (ObjectNode claim : JsonTreeAccessors.objects(set.path("spec"), "volumeClaimTemplates")) {
+            VolumeClaimSpecValidation.validate(
                     claim, SPEC.child("volumeClaimTemplates").index(index++), errors);
         }
     }
@@ -146,7 +148,7 @@ final class StatefulSetStrategy extends WorkloadStrategy {
         if (set.path("spec") instanceof ObjectNode spec && old.path("spec") instanceof ObjectNode before) {
             ObjectNode rest = spec.objectNode();
             spec.properties().forEach(e -> rest.set(e.getKey(), e.getValue()));
-            MUTABLE.forEach(field -> JsonTree.carry(before, rest, field));
+            MUTABLE.forEach(field -> JsonTreeAccessors.carry(before, rest, field));
             ObjectNode was = before.deepCopy();
             specDefaults(was);
             if (!ValueValidation.same(rest, was)) {
@@ -168,11 +170,11 @@ final class StatefulSetStrategy extends WorkloadStrategy {
     List<String> specWarnings(ObjectNode set) {
         List<String> warnings = new ArrayList<>(0);
         int index = 0;
-        for (ObjectNode claim : JsonTree.objects(set.path("spec"), "volumeClaimTemplates")) {
+        for (ObjectNode claim : JsonTreeAccessors.objects(set.path("spec"), "volumeClaimTemplates")) {
             FieldPath at = SPEC.child("volumeClaimTemplates").index(index++).child("spec");
             warnings.addAll(VolumeWarnings.ofClaimSpec(claim.path("spec"), at));
         }
-        if (JsonTree.number(set.path("spec"), "revisionHistoryLimit", 0) < 0) {
+        if (JsonTreeAccessors.number(set.path("spec"), "revisionHistoryLimit", 0) < 0) {
             warnings.add(
                     "spec.revisionHistoryLimit: a negative value retains all historical revisions; a value >= 0 is "
                             + "recommended");
@@ -188,7 +190,7 @@ final class StatefulSetStrategy extends WorkloadStrategy {
     @Override
     public void validateStatusUpdate(ObjectNode workload, ObjectNode old, FieldErrors errors) {
         super.validateStatusUpdate(workload, old, errors);
-        ReplicaCountValidation.validate(
+        ReplicaStatusValidation.validate(
                 workload, List.of("readyReplicas", "currentReplicas", "updatedReplicas", "availableReplicas"), errors);
     }
 

@@ -2,7 +2,7 @@ package org.nakhoda.api.apps;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
 import org.nakhoda.api.core.PodDefaults;
@@ -93,7 +93,7 @@ abstract class WorkloadStrategy extends ObjectStrategy {
 
     /** Kubernetes calls the whole strategy unsupported, not its type. */
     static void type(JsonNode strategy, List<String> types, FieldPath path, FieldErrors errors) {
-        if (!types.contains(JsonTree.text(strategy, "type"))) {
+        if (!types.contains(JsonTreeAccessors.text(strategy, "type"))) {
             errors.notSupported(path, strategy.path("type"), types);
         }
     }
@@ -157,17 +157,17 @@ abstract class WorkloadStrategy extends ObjectStrategy {
     }
 
     static boolean matches(JsonNode selector, JsonNode labels) {
-        if (!JsonTree.contains(labels, selector.path("matchLabels"))) {
+        if (!JsonTreeAccessors.contains(labels, selector.path("matchLabels"))) {
             return false;
         }
-        for (ObjectNode expression : JsonTree.objects(selector, "matchExpressions")) {
-            JsonNode value = labels.path(JsonTree.text(expression, "key"));
+        for (ObjectNode expression : JsonTreeAccessors.objects(selector, "matchExpressions")) {
+            JsonNode value = labels.path(JsonTreeAccessors.text(expression, "key"));
             boolean listed = false;
             for (JsonNode one : expression.path("values")) {
                 listed |= one.equals(value);
             }
             boolean holds =
-                    switch (JsonTree.text(expression, "operator")) {
+                    switch (JsonTreeAccessors.text(expression, "operator")) {
                         case "In" -> listed;
                         case "NotIn" -> !listed;
                         case "Exists" -> !value.isMissingNode();

@@ -2,12 +2,12 @@ package org.nakhoda.api.autoscaling;
 
 import java.util.List;
 import org.nakhoda.api.catalogue.Conversion;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.schema.BuiltinSchemas;
 import org.nakhoda.api.schema.Schema;
-import org.nakhoda.api.schema.SchemaConformance;
+import org.nakhoda.api.schema.SchemaConformanceResult;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -39,10 +39,10 @@ final class HorizontalPodAutoscalerConversion implements Conversion {
         ObjectNode object = stored.deepCopy().put("apiVersion", "autoscaling/v1");
         if (object.get("spec") instanceof ObjectNode spec) {
             ArrayNode others = Json.array();
-            for (ObjectNode metric : JsonTree.objects(spec, "metrics")) {
+            for (ObjectNode metric : JsonTreeAccessors.objects(spec, "metrics")) {
                 JsonNode share = cpu(metric, "target");
                 if (share.isMissingNode() || spec.has("targetCPUUtilizationPercentage")) {
-                    others.add(FlatMetric.target(metric));
+                    others.add(V1AnnotationMetric.target(metric));
                 } else {
                     spec.set("targetCPUUtilizationPercentage", share);
                 }
@@ -55,10 +55,10 @@ final class HorizontalPodAutoscalerConversion implements Conversion {
             // version 1 says them in any case, version 2 only the wish
             ALWAYS_SAID.stream().filter(count -> !status.has(count)).forEach(count -> status.put(count, 0));
             ArrayNode others = Json.array();
-            for (ObjectNode metric : JsonTree.objects(status, "currentMetrics")) {
+            for (ObjectNode metric : JsonTreeAccessors.objects(status, "currentMetrics")) {
                 JsonNode share = cpu(metric, "current");
                 if (share.isMissingNode() || status.has("currentCPUUtilizationPercentage")) {
-                    others.add(FlatMetric.current(metric));
+                    others.add(V1AnnotationMetric.current(metric));
                 } else {
                     status.set("currentCPUUtilizationPercentage", share);
                 }
@@ -72,29 +72,30 @@ final class HorizontalPodAutoscalerConversion implements Conversion {
 
     /** The share of CPU time of {@code metric}, or missing if it is about something else. */
     private static JsonNode cpu(ObjectNode metric, String values) {
-        boolean about = JsonTree.text(metric, "type").equals("Resource")
-                && JsonTree.text(metric, "resource", "name").equals("cpu");
+        boolean about = JsonTreeAccessors.text(metric, "type").equals("Resource")
+                && JsonTreeAccessors.text(metric, "resource", "name").equals("cpu");
         return metric.path(about ? "resource" : "").path(values).path("averageUtilization");
     }
 
     private static void annotate(ObjectNode object, String name, JsonNode value) {
         if (value != null && !value.isEmpty()) {
-            JsonTree.child(JsonTree.child(object, "metadata"), "annotations").put(name, value.toString());
+            JsonTreeAccessors.child(JsonTreeAccessors.child(object, "metadata"), "annotations")
+                    .put(name, value.toString());
         }
     }
 
     /** Annotations that do not make a version 2 object are left out of it. */
     @Override
     public ObjectNode toStorage(ObjectNode object) {
-        ObjectNode stored = toStorage(object, JsonTree.childOrNull(object.path("metadata"), "annotations"));
-        return SchemaConformance.check(V2, stored).readable() ? stored : toStorage(object, null);
+        ObjectNode stored = toStorage(object, JsonTreeAccessors.childOrNull(object.path("metadata"), "annotations"));
+        return SchemaConformanceResult.check(V2, stored).readable() ? stored : toStorage(object, null);
     }
 
     private static ObjectNode toStorage(ObjectNode object, ObjectNode annotations) {
         ObjectNode stored = object.deepCopy().put("apiVersion", "autoscaling/v2");
         if (stored.get("spec") instanceof ObjectNode spec) {
             ArrayNode metrics = Json.array();
-            for (ObjectNode metric : JsonTree.objects(annotation(annotations, METRICS))) {
+            for (ObjectNode metric : JsonTreeAccessors.objects(annotation(annotations, METRICS))) {
                 add(metrics, metric, "target");
             }
             JsonNode share = spec.remove("targetCPUUtilizationPercentage");
@@ -115,7 +116,7 @@ final class HorizontalPodAutoscalerConversion implements Conversion {
             if (share != null) {
                 metrics.add(cpuMetric("current", Json.object(), share));
             }
-            for (ObjectNode metric : JsonTree.objects(current)) {
+            for (ObjectNode metric : JsonTreeAccessors.objects(current)) {
                 add(metrics, metric, "current");
             }
             put(status, "currentMetrics", metrics);
@@ -124,15 +125,15 @@ final class HorizontalPodAutoscalerConversion implements Conversion {
         if (stored.path("metadata").get("annotations") instanceof ObjectNode kept) {
             ANNOTATIONS.forEach(kept::remove);
             if (kept.isEmpty()) {
-                JsonTree.child(stored, "metadata").remove("annotations");
+                JsonTreeAccessors.child(stored, "metadata").remove("annotations");
             }
         }
         return stored;
     }
 
     private static void add(ArrayNode metrics, ObjectNode flat, String values) {
-        if (!JsonTree.text(flat, "type").isEmpty()) {
-            metrics.add(FlatMetric.structured(flat, values));
+        if (!JsonTreeAccessors.text(flat, "type").isEmpty()) {
+            metrics.add(V1AnnotationMetric.structured(flat, values));
         }
     }
 
@@ -151,7 +152,7 @@ final class HorizontalPodAutoscalerConversion implements Conversion {
 
     /** What an annotation holds; missing if it is absent or cannot be read, which Kubernetes passes over as well. */
     private static JsonNode annotation(ObjectNode annotations, String name) {
-        String text = annotations == null ? "" : JsonTree.text(annotations, name);
+        String text = annotations == null ? "" : JsonTreeAccessors.text(annotations, name);
         try {
             return text.isEmpty() ? MissingNode.getInstance() : Json.parse(text);
         } catch (JacksonException e) {

@@ -2,8 +2,8 @@ package org.nakhoda.api.autoscaling;
 
 import java.util.Arrays;
 import org.nakhoda.api.catalogue.Column;
-import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.ColumnFactories;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.schema.BuiltinSchemas;
 
@@ -41,30 +41,30 @@ public final class HorizontalPodAutoscalerKind {
 
     private static Column[] columns() {
         return new Column[] {
-            Columns.NAME,
-            Columns.text(
+            ColumnFactories.NAME,
+            ColumnFactories.text(
                     "Reference",
                     "The scale target",
-                    o -> JsonTree.text(o.path("spec").path("scaleTargetRef"), "kind") + "/"
-                            + JsonTree.text(o.path("spec").path("scaleTargetRef"), "name")),
-            Columns.text("Targets", "Current and target value of each metric", MetricTargets::shown),
-            Columns.text(
+                    o -> JsonTreeAccessors.text(o.path("spec").path("scaleTargetRef"), "kind") + "/"
+                            + JsonTreeAccessors.text(o.path("spec").path("scaleTargetRef"), "name")),
+            ColumnFactories.text("Targets", "Current and target value of each metric", MetricTargetsColumn::shown),
+            ColumnFactories.text(
                     "MinPods",
                     "Minimum number of replicas",
                     o -> o.path("spec").has("minReplicas")
-                            ? JsonTree.scalar(o.path("spec").path("minReplicas"))
+                            ? JsonTreeAccessors.scalar(o.path("spec").path("minReplicas"))
                             : "<unset>"),
-            Columns.number(
+            ColumnFactories.number(
                             "MaxPods",
                             "Maximum number of replicas",
-                            o -> JsonTree.number(o.path("spec"), "maxReplicas", 0))
+                            o -> JsonTreeAccessors.number(o.path("spec"), "maxReplicas", 0))
                     .as("string"),
-            Columns.number(
+            ColumnFactories.number(
                             "Replicas",
                             "Current number of replicas",
-                            o -> JsonTree.number(o.path("status"), "currentReplicas", 0))
+                            o -> JsonTreeAccessors.number(o.path("status"), "currentReplicas", 0))
                     .as("string"),
-            Columns.AGE
+            ColumnFactories.AGE
         };
     }
 }

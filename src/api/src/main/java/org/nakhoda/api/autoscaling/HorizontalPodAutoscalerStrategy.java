@@ -1,7 +1,7 @@
 package org.nakhoda.api.autoscaling;
 
 import java.util.List;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.validation.FieldErrors;
@@ -26,8 +26,8 @@ final class HorizontalPodAutoscalerStrategy extends ObjectStrategy {
         if (!(autoscaler.get("spec") instanceof ObjectNode spec)) {
             return;
         }
-        JsonTree.defaultNumber(spec, "minReplicas", 1);
-        if (JsonTree.isEmpty(spec.path("metrics"))) {
+        JsonTreeAccessors.defaultNumber(spec, "minReplicas", 1);
+        if (JsonTreeAccessors.isEmpty(spec.path("metrics"))) {
             ObjectNode metric = spec.putArray("metrics").addObject().put("type", "Resource");
             metric.putObject("resource")
                     .put("name", "cpu")
@@ -36,19 +36,19 @@ final class HorizontalPodAutoscalerStrategy extends ObjectStrategy {
                     .put("averageUtilization", CPU_SHARE);
         }
         if (spec.get("behavior") instanceof ObjectNode behavior) {
-            ObjectNode up = JsonTree.child(behavior, "scaleUp");
-            JsonTree.defaultNumber(up, "stabilizationWindowSeconds", 0);
-            JsonTree.defaultChoice(up, "selectPolicy", "Max");
+            ObjectNode up = JsonTreeAccessors.child(behavior, "scaleUp");
+            JsonTreeAccessors.defaultNumber(up, "stabilizationWindowSeconds", 0);
+            JsonTreeAccessors.defaultChoice(up, "selectPolicy", "Max");
             policies(up, true);
-            ObjectNode down = JsonTree.child(behavior, "scaleDown");
-            JsonTree.defaultChoice(down, "selectPolicy", "Max");
+            ObjectNode down = JsonTreeAccessors.child(behavior, "scaleDown");
+            JsonTreeAccessors.defaultChoice(down, "selectPolicy", "Max");
             policies(down, false);
         }
     }
 
     /** Doubling, or all, in 15 seconds; when scaling up also 4 pods, if that is more. */
     private static void policies(ObjectNode rules, boolean up) {
-        if (JsonTree.absent(rules, "policies")) {
+        if (JsonTreeAccessors.absent(rules, "policies")) {
             ArrayNode policies = rules.putArray("policies");
             if (up) {
                 policies.addObject().put("type", "Pods").put("value", 4).put("periodSeconds", 15);
@@ -61,8 +61,8 @@ final class HorizontalPodAutoscalerStrategy extends ObjectStrategy {
     public void validate(ObjectNode autoscaler, FieldErrors errors) {
         super.validate(autoscaler, errors);
         JsonNode spec = autoscaler.path("spec");
-        long least = JsonTree.number(spec, "minReplicas", 1);
-        long most = JsonTree.number(spec, "maxReplicas", 0);
+        long least = JsonTreeAccessors.number(spec, "minReplicas", 1);
+        long most = JsonTreeAccessors.number(spec, "maxReplicas", 0);
         if (least < 1) {
             errors.invalid(SPEC.child("minReplicas"), spec.path("minReplicas"), "must be greater than or equal to 1");
         }
@@ -80,9 +80,9 @@ final class HorizontalPodAutoscalerStrategy extends ObjectStrategy {
         reference(spec.path("scaleTargetRef"), SPEC.child("scaleTargetRef"), errors);
         boolean idle = false;
         int index = 0;
-        for (ObjectNode metric : JsonTree.objects(spec, "metrics")) {
+        for (ObjectNode metric : JsonTreeAccessors.objects(spec, "metrics")) {
             MetricValidation.validate(metric, SPEC.child("metrics").index(index++), errors);
-            idle |= List.of("External", "Object").contains(JsonTree.text(metric, "type"));
+            idle |= List.of("External", "Object").contains(JsonTreeAccessors.text(metric, "type"));
         }
         if (least == 0 && !idle) {
             errors.forbidden(
@@ -95,17 +95,17 @@ final class HorizontalPodAutoscalerStrategy extends ObjectStrategy {
     static void reference(JsonNode reference, FieldPath path, FieldErrors errors) {
         for (String field : List.of("kind", "name")) {
             if (ValueValidation.required(reference, field, path, errors)) {
-                String fault = NameValidation.pathSegment(JsonTree.text(reference, field));
+                String fault = NameValidation.pathSegment(JsonTreeAccessors.text(reference, field));
                 if (fault != null) {
                     errors.invalid(path.child(field), reference.path(field), fault);
                 }
             }
         }
-        String[] version = JsonTree.text(reference, "apiVersion").split("/", -1);
+        String[] version = JsonTreeAccessors.text(reference, "apiVersion").split("/", -1);
         if (version.length != 2 || version[0].isEmpty()) {
             errors.invalid(
                     path.child("apiVersion"),
-                    JsonTree.text(reference, "apiVersion"),
+                    JsonTreeAccessors.text(reference, "apiVersion"),
                     version.length > 2 ? "must be group/version" : "apiVersion must specify API group");
         }
     }
@@ -120,11 +120,11 @@ final class HorizontalPodAutoscalerStrategy extends ObjectStrategy {
             atMost(rules, "stabilizationWindowSeconds", 3600, path, errors);
             ValueValidation.notNegative(rules, "stabilizationWindowSeconds", path, errors);
             ValueValidation.oneOf(rules, "selectPolicy", List.of("Disabled", "Max", "Min"), path, errors);
-            if (JsonTree.isEmpty(rules.path("policies"))) {
+            if (JsonTreeAccessors.isEmpty(rules.path("policies"))) {
                 errors.required(path.child("policies"), "must specify at least one Policy");
             }
             int index = 0;
-            for (ObjectNode policy : JsonTree.objects(rules, "policies")) {
+            for (ObjectNode policy : JsonTreeAccessors.objects(rules, "policies")) {
                 FieldPath at = path.child("policies").index(index++);
                 ValueValidation.oneOf(policy, "type", List.of("Percent", "Pods"), at, errors);
                 ValueValidation.positive(policy, "value", at, errors);
@@ -135,7 +135,7 @@ final class HorizontalPodAutoscalerStrategy extends ObjectStrategy {
     }
 
     private static void atMost(JsonNode parent, String field, long most, FieldPath path, FieldErrors errors) {
-        if (JsonTree.number(parent, field, 0) > most) {
+        if (JsonTreeAccessors.number(parent, field, 0) > most) {
             errors.invalid(path.child(field), parent.path(field), "must be less than or equal to " + most);
         }
     }

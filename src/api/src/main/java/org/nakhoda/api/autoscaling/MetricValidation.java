@@ -1,8 +1,8 @@
 package org.nakhoda.api.autoscaling;
 
 import java.util.List;
-import org.nakhoda.api.catalogue.JsonTree;
-import org.nakhoda.api.core.ResourceValidation;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
+import org.nakhoda.api.core.ResourceRequirementsValidation;
 import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
@@ -19,14 +19,14 @@ final class MetricValidation {
 
     static void validate(ObjectNode metric, FieldPath path, FieldErrors errors) {
         ValueValidation.required(metric, "type", path, errors);
-        String type = JsonTree.text(metric, "type");
+        String type = JsonTreeAccessors.text(metric, "type");
         if (!TYPES.contains(type)) {
             errors.notSupported(path.child("type"), metric.path("type"), TYPES);
             return;
         }
-        String own = MetricTargets.field(type);
+        String own = MetricTargetsColumn.field(type);
         for (String other : TYPES) {
-            String field = MetricTargets.field(other);
+            String field = MetricTargetsColumn.field(other);
             if (!field.equals(own) && metric.has(field)) {
                 errors.forbidden(path.child(field), "must populate the given metric source only");
             }
@@ -94,7 +94,7 @@ final class MetricValidation {
     private static void identity(JsonNode source, FieldPath path, FieldErrors errors) {
         JsonNode metric = source.path("metric");
         if (ValueValidation.required(metric, "name", path.child("metric"), errors)) {
-            String fault = NameValidation.pathSegment(JsonTree.text(metric, "name"));
+            String fault = NameValidation.pathSegment(JsonTreeAccessors.text(metric, "name"));
             if (fault != null) {
                 errors.invalid(path.child("metric", "name"), metric.path("name"), fault);
             }
@@ -103,12 +103,12 @@ final class MetricValidation {
 
     private static void target(JsonNode target, FieldPath path, FieldErrors errors) {
         ValueValidation.required(target, "type", path, errors);
-        String type = JsonTree.text(target, "type");
+        String type = JsonTreeAccessors.text(target, "type");
         if (!List.of("AverageValue", "Utilization", "Value").contains(type)) {
             errors.invalid(path.child("type"), type, "must be either Utilization, Value, or AverageValue");
         }
         for (String amount : List.of("value", "averageValue")) {
-            Quantity quantity = ResourceValidation.quantity(target.path(amount));
+            Quantity quantity = ResourceRequirementsValidation.quantity(target.path(amount));
             if (quantity != null && quantity.signum() <= 0) {
                 errors.invalid(path.child(amount), target.path(amount), "must be positive");
             }

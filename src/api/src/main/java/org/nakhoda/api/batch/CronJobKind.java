@@ -1,8 +1,8 @@
 package org.nakhoda.api.batch;
 
 import java.time.Instant;
-import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.ColumnFactories;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.core.WorkloadColumns;
 import org.nakhoda.api.schema.BuiltinSchemas;
@@ -22,26 +22,29 @@ public final class CronJobKind {
                 .schema(BuiltinSchemas.of("io.k8s.api.batch.v1.CronJob"))
                 .strategy(new CronJobStrategy())
                 .columns(
-                        Columns.NAME,
-                        Columns.text("Schedule", "Cron schedule", o -> JsonTree.text(o, "spec", "schedule")),
-                        Columns.text(
+                        ColumnFactories.NAME,
+                        ColumnFactories.text(
+                                "Schedule", "Cron schedule", o -> JsonTreeAccessors.text(o, "spec", "schedule")),
+                        ColumnFactories.text(
                                 "Timezone",
                                 "Time zone of the schedule",
-                                o -> Columns.orNone(JsonTree.text(o, "spec", "timeZone"))),
-                        Columns.text("Suspend", "Whether it is suspended", CronJobKind::suspended)
+                                o -> ColumnFactories.orNone(JsonTreeAccessors.text(o, "spec", "timeZone"))),
+                        ColumnFactories.text("Suspend", "Whether it is suspended", CronJobKind::suspended)
                                 .as("boolean"),
-                        Columns.number("Active", "Number of active jobs", o -> o.path("status")
+                        ColumnFactories.number("Active", "Number of active jobs", o -> o.path("status")
                                 .path("active")
                                 .size()),
-                        Columns.timed("Last Schedule", "Time since it was last scheduled", CronJobKind::lastSchedule),
-                        Columns.AGE,
-                        Columns.wide(
+                        ColumnFactories.timed(
+                                "Last Schedule", "Time since it was last scheduled", CronJobKind::lastSchedule),
+                        ColumnFactories.AGE,
+                        ColumnFactories.wide(
                                 "Containers", "Names of the containers", o -> WorkloadColumns.containers(template(o))),
-                        Columns.wide("Images", "Images of the containers", o -> WorkloadColumns.images(template(o))),
-                        Columns.wide(
+                        ColumnFactories.wide(
+                                "Images", "Images of the containers", o -> WorkloadColumns.images(template(o))),
+                        ColumnFactories.wide(
                                 "Selector",
                                 "Label selector of its jobs' pods",
-                                o -> Columns.selector(o.path("spec")
+                                o -> ColumnFactories.selector(o.path("spec")
                                         .path("jobTemplate")
                                         .path("spec")
                                         .path("selector"))))
@@ -49,12 +52,12 @@ public final class CronJobKind {
     }
 
     private static String suspended(ObjectNode cronJob) {
-        return JsonTree.flag(cronJob.path("spec"), "suspend") ? "True" : "False";
+        return JsonTreeAccessors.flag(cronJob.path("spec"), "suspend") ? "True" : "False";
     }
 
     private static String lastSchedule(ObjectNode cronJob, Instant now) {
-        String last = JsonTree.text(cronJob, "status", "lastScheduleTime");
-        return last.isEmpty() ? Columns.NONE : Columns.age(last, now);
+        String last = JsonTreeAccessors.text(cronJob, "status", "lastScheduleTime");
+        return last.isEmpty() ? ColumnFactories.NONE : ColumnFactories.age(last, now);
     }
 
     private static JsonNode template(ObjectNode cronJob) {

@@ -3,7 +3,7 @@ package org.nakhoda.api.batch;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.core.PodDefaults;
 import org.nakhoda.api.core.PodWarnings;
@@ -29,10 +29,10 @@ final class CronJobStrategy extends ObjectStrategy {
         if (!(cronJob.get("spec") instanceof ObjectNode spec)) {
             return;
         }
-        JsonTree.defaultText(spec, "concurrencyPolicy", "Allow");
-        JsonTree.defaultFlag(spec, "suspend", false);
-        JsonTree.defaultNumber(spec, "successfulJobsHistoryLimit", 3);
-        JsonTree.defaultNumber(spec, "failedJobsHistoryLimit", 1);
+        JsonTreeAccessors.defaultText(spec, "concurrencyPolicy", "Allow");
+        JsonTreeAccessors.defaultFlag(spec, "suspend", false);
+        JsonTreeAccessors.defaultNumber(spec, "successfulJobsHistoryLimit", 3);
+        JsonTreeAccessors.defaultNumber(spec, "failedJobsHistoryLimit", 1);
         if (spec.path("jobTemplate").path("spec") instanceof ObjectNode job) {
             PodDefaults.applyToTemplate(job);
         }
@@ -43,7 +43,7 @@ final class CronJobStrategy extends ObjectStrategy {
         super.validate(cronJob, errors);
         JsonNode spec = cronJob.path("spec");
         if (ValueValidation.required(spec, "schedule", SPEC, errors)) {
-            schedule(JsonTree.text(spec, "schedule"), errors);
+            schedule(JsonTreeAccessors.text(spec, "schedule"), errors);
         }
         ValueValidation.oneOf(spec, "concurrencyPolicy", List.of("Allow", "Forbid", "Replace"), SPEC, errors);
         for (String number :
@@ -51,7 +51,7 @@ final class CronJobStrategy extends ObjectStrategy {
             ValueValidation.notNegative(spec, number, SPEC, errors);
         }
         timeZone(spec, errors);
-        if (JsonTree.flag(spec.path("jobTemplate").path("spec"), "manualSelector")) {
+        if (JsonTreeAccessors.flag(spec.path("jobTemplate").path("spec"), "manualSelector")) {
             errors.notSupported(
                     SPEC.child("jobTemplate", "spec").child("manualSelector"),
                     spec.path("jobTemplate").path("spec").path("manualSelector"),
@@ -63,7 +63,7 @@ final class CronJobStrategy extends ObjectStrategy {
     @Override
     public void validateCreate(ObjectNode cronJob, FieldErrors errors) {
         super.validateCreate(cronJob, errors);
-        String name = JsonTree.text(cronJob, "metadata", "name");
+        String name = JsonTreeAccessors.text(cronJob, "metadata", "name");
         if (name.length() > NAME_LENGTH) {
             errors.invalid("metadata.name", name, "must be no more than 52 characters");
         }
@@ -74,13 +74,13 @@ final class CronJobStrategy extends ObjectStrategy {
     @Override
     public void validateUpdate(ObjectNode cronJob, ObjectNode old, FieldErrors errors) {
         super.validateUpdate(cronJob, old, errors);
-        if (!JsonTree.text(old, "spec", "schedule").contains("TZ")) {
+        if (!JsonTreeAccessors.text(old, "spec", "schedule").contains("TZ")) {
             noZone(cronJob.path("spec"), errors);
         }
     }
 
     private static void noZone(JsonNode spec, FieldErrors errors) {
-        String schedule = JsonTree.text(spec, "schedule");
+        String schedule = JsonTreeAccessors.text(spec, "schedule");
         if (schedule.contains("TZ")) {
             errors.invalid(
                     SPEC.child("schedule"),
@@ -105,7 +105,7 @@ final class CronJobStrategy extends ObjectStrategy {
             return;
         }
         FieldPath path = SPEC.child("timeZone");
-        String zone = JsonTree.text(spec, "timeZone");
+        String zone = JsonTreeAccessors.text(spec, "timeZone");
         if (zone.isEmpty()) {
             errors.invalid(path, zone, "timeZone must be nil or non-empty string");
         } else if (zone.equalsIgnoreCase("Local")) {
@@ -131,7 +131,7 @@ final class CronJobStrategy extends ObjectStrategy {
             List<String> ofTemplate = PodWarnings.ofTemplate(job.path("template"), JOB.child("template"));
             warnings.addAll(JobStrategy.warnings(job, JOB, ofTemplate));
         }
-        if (JsonTree.text(cronJob, "spec", "schedule").contains("TZ")) {
+        if (JsonTreeAccessors.text(cronJob, "spec", "schedule").contains("TZ")) {
             warnings.add("CRON_TZ or TZ used in spec.schedule is not officially supported, see "
                     + "https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/ for more details");
         }

@@ -3,9 +3,9 @@ package org.nakhoda.api.batch;
 import java.time.Duration;
 import java.time.Instant;
 import org.nakhoda.api.catalogue.Column;
-import org.nakhoda.api.catalogue.Columns;
+import org.nakhoda.api.catalogue.ColumnFactories;
 import org.nakhoda.api.catalogue.HumanDuration;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.core.WorkloadColumns;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -16,11 +16,12 @@ final class JobColumns {
 
     static Column[] columns() {
         return new Column[] {
-            Columns.NAME,
-            Columns.text("Status", "Status of the job", JobColumns::status),
-            Columns.text("Completions", "Succeeded pods out of the desired completions", JobColumns::completions),
-            Columns.timed("Duration", "Run time of the job", JobColumns::duration),
-            Columns.AGE,
+            ColumnFactories.NAME,
+            ColumnFactories.text("Status", "Status of the job", JobColumns::status),
+            ColumnFactories.text(
+                    "Completions", "Succeeded pods out of the desired completions", JobColumns::completions),
+            ColumnFactories.timed("Duration", "Run time of the job", JobColumns::duration),
+            ColumnFactories.AGE,
             WorkloadColumns.CONTAINERS,
             WorkloadColumns.IMAGES,
             WorkloadColumns.SELECTOR
@@ -45,9 +46,9 @@ final class JobColumns {
     }
 
     private static boolean holds(ObjectNode job, String type) {
-        for (ObjectNode condition : JsonTree.objects(job.path("status"), "conditions")) {
-            if (JsonTree.text(condition, "type").equals(type)
-                    && JsonTree.text(condition, "status").equals("True")) {
+        for (ObjectNode condition : JsonTreeAccessors.objects(job.path("status"), "conditions")) {
+            if (JsonTreeAccessors.text(condition, "type").equals(type)
+                    && JsonTreeAccessors.text(condition, "status").equals("True")) {
                 return true;
             }
         }
@@ -55,21 +56,21 @@ final class JobColumns {
     }
 
     private static String completions(ObjectNode job) {
-        long succeeded = JsonTree.number(job.path("status"), "succeeded", 0);
+        long succeeded = JsonTreeAccessors.number(job.path("status"), "succeeded", 0);
         JsonNode spec = job.path("spec");
         if (spec.has("completions")) {
-            return succeeded + "/" + JsonTree.scalar(spec.path("completions"));
+            return succeeded + "/" + JsonTreeAccessors.scalar(spec.path("completions"));
         }
-        long parallelism = JsonTree.number(spec, "parallelism", 0);
+        long parallelism = JsonTreeAccessors.number(spec, "parallelism", 0);
         return parallelism > 1 ? succeeded + "/1 of " + parallelism : succeeded + "/1";
     }
 
     private static String duration(ObjectNode job, Instant now) {
-        Instant start = Columns.instant(JsonTree.text(job, "status", "startTime"));
+        Instant start = ColumnFactories.instant(JsonTreeAccessors.text(job, "status", "startTime"));
         if (start == null) {
             return "";
         }
-        Instant end = Columns.instant(JsonTree.text(job, "status", "completionTime"));
+        Instant end = ColumnFactories.instant(JsonTreeAccessors.text(job, "status", "completionTime"));
         return HumanDuration.of(Duration.between(start, end == null ? now : end));
     }
 }

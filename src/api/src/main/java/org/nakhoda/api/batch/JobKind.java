@@ -1,6 +1,6 @@
 package org.nakhoda.api.batch;
 
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.schema.BuiltinSchemas;
 
@@ -16,7 +16,9 @@ public final class JobKind {
                 .schema(BuiltinSchemas.of("io.k8s.api.batch.v1.Job"))
                 .strategy(new JobStrategy())
                 .columns(JobColumns.columns())
-                .selectable("status.successful", o -> Long.toString(JsonTree.number(o.path("status"), "succeeded", 0)))
+                .selectable(
+                        "status.successful",
+                        o -> Long.toString(JsonTreeAccessors.number(o.path("status"), "succeeded", 0)))
                 .build();
     }
 }

@@ -3,7 +3,7 @@ package org.nakhoda.api.batch;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
 import org.nakhoda.api.validation.NameValidation;
@@ -20,7 +20,7 @@ final class JobPolicyValidation {
     private JobPolicyValidation() {}
 
     static void validate(JsonNode spec, FieldPath path, FieldErrors errors) {
-        String mode = JsonTree.text(spec, "completionMode");
+        String mode = JsonTreeAccessors.text(spec, "completionMode");
         boolean indexed = mode.equals("Indexed");
         // what is no mode at all is a fault by itself
         perIndex(spec, indexed || !mode.equals("NonIndexed") && spec.has("completionMode"), path, errors);
@@ -32,7 +32,7 @@ final class JobPolicyValidation {
         if (successes.isObject()) {
             successes(spec, successes, indexed, path.child("successPolicy"), errors);
         }
-        String manager = JsonTree.text(spec, "managedBy");
+        String manager = JsonTreeAccessors.text(spec, "managedBy");
         if (spec.has("managedBy")) {
             int slash = manager.indexOf('/');
             if (slash < 0 || NameValidation.subdomain(manager.substring(0, slash)) != null) {
@@ -60,8 +60,8 @@ final class JobPolicyValidation {
         if (!indexed) {
             errors.invalid(
                     path.child("maxFailedIndexes"), spec.path("maxFailedIndexes"), "requires indexed completion mode");
-        } else if (JsonTree.number(spec, "maxFailedIndexes", 0)
-                > JsonTree.number(spec, "completions", Long.MAX_VALUE)) {
+        } else if (JsonTreeAccessors.number(spec, "maxFailedIndexes", 0)
+                > JsonTreeAccessors.number(spec, "completions", Long.MAX_VALUE)) {
             errors.invalid(
                     path.child("maxFailedIndexes"),
                     spec.path("maxFailedIndexes"),
@@ -70,14 +70,15 @@ final class JobPolicyValidation {
     }
 
     private static void failures(JsonNode spec, JsonNode policy, FieldPath path, FieldErrors errors) {
-        if (JsonTree.text(spec.path("template").path("spec"), "restartPolicy").equals("OnFailure")) {
+        if (JsonTreeAccessors.text(spec.path("template").path("spec"), "restartPolicy")
+                .equals("OnFailure")) {
             errors.invalid(
                     path.child("template", "spec").child("restartPolicy"),
                     spec.path("template").path("spec").path("restartPolicy"),
                     "only \"Never\" is supported when podFailurePolicy is specified");
         }
         if (spec.has("podReplacementPolicy")
-                && !JsonTree.text(spec, "podReplacementPolicy").equals("Failed")) {
+                && !JsonTreeAccessors.text(spec, "podReplacementPolicy").equals("Failed")) {
             errors.notSupported(
                     path.child("podReplacementPolicy"), spec.path("podReplacementPolicy"), List.of("Failed"));
         }
@@ -87,11 +88,11 @@ final class JobPolicyValidation {
         }
         Set<String> containers = new HashSet<>();
         for (String list : List.of("containers", "initContainers")) {
-            JsonTree.objects(spec.path("template").path("spec"), list)
-                    .forEach(container -> containers.add(JsonTree.text(container, "name")));
+            JsonTreeAccessors.objects(spec.path("template").path("spec"), list)
+                    .forEach(container -> containers.add(JsonTreeAccessors.text(container, "name")));
         }
         int index = 0;
-        for (ObjectNode rule : JsonTree.objects(policy, "rules")) {
+        for (ObjectNode rule : JsonTreeAccessors.objects(policy, "rules")) {
             FieldPath at = rules.index(index++);
             failure(spec, rule, at, errors);
             JsonNode named = rule.path("onExitCodes").path("containerName");
@@ -107,13 +108,13 @@ final class JobPolicyValidation {
     private static void failure(JsonNode spec, ObjectNode rule, FieldPath path, FieldErrors errors) {
         if (ValueValidation.required(rule, "action", path, errors)) {
             ValueValidation.oneOf(rule, "action", ACTIONS, path, errors);
-            if (JsonTree.text(rule, "action").equals("FailIndex") && !spec.has("backoffLimitPerIndex")) {
+            if (JsonTreeAccessors.text(rule, "action").equals("FailIndex") && !spec.has("backoffLimitPerIndex")) {
                 errors.invalid(
                         path.child("action"), rule.path("action"), "requires the backoffLimitPerIndex to be set");
             }
         }
         JsonNode codes = rule.path("onExitCodes");
-        boolean conditions = !JsonTree.isEmpty(rule.path("onPodConditions"));
+        boolean conditions = !JsonTreeAccessors.isEmpty(rule.path("onPodConditions"));
         if (codes.isObject() && conditions) {
             errors.invalid(path, rule, "specifying both OnExitCodes and OnPodConditions is not supported");
         } else if (!codes.isObject() && !conditions) {
@@ -123,9 +124,9 @@ final class JobPolicyValidation {
             exitCodes(codes, path.child("onExitCodes"), errors);
         }
         int index = 0;
-        for (ObjectNode condition : JsonTree.objects(rule, "onPodConditions")) {
+        for (ObjectNode condition : JsonTreeAccessors.objects(rule, "onPodConditions")) {
             FieldPath at = path.child("onPodConditions").index(index++);
-            String type = JsonTree.text(condition, "type");
+            String type = JsonTreeAccessors.text(condition, "type");
             if (NameValidation.qualified(type) != null) {
                 errors.invalid(at.child("type"), type, NameValidation.qualified(type));
             }
@@ -140,7 +141,7 @@ final class JobPolicyValidation {
             ValueValidation.oneOf(codes, "operator", List.of("In", "NotIn"), path, errors);
         }
         JsonNode values = codes.path("values");
-        if (JsonTree.isEmpty(values)) {
+        if (JsonTreeAccessors.isEmpty(values)) {
             errors.invalid(path.child("values"), values, "at least one value is required");
         } else if (values.size() > MOST_VALUES) {
             errors.tooMany(path.child("values"), values.size(), MOST_VALUES);
@@ -150,7 +151,7 @@ final class JobPolicyValidation {
         int index = 0;
         for (JsonNode value : values) {
             long code = value.asLong(0);
-            if (code == 0 && JsonTree.text(codes, "operator").equals("In")) {
+            if (code == 0 && JsonTreeAccessors.text(codes, "operator").equals("In")) {
                 errors.invalid(path.child("values").index(index), value, "must not be 0 for the In operator");
             }
             if (!seen.add(code)) {
@@ -169,25 +170,26 @@ final class JobPolicyValidation {
             return;
         }
         JsonNode rules = policy.path("rules");
-        if (JsonTree.isEmpty(rules)) {
+        if (JsonTreeAccessors.isEmpty(rules)) {
             errors.required(
                     path.child("rules"), "at least one rules must be specified when the successPolicy is specified");
         } else if (rules.size() > MOST_RULES) {
             errors.tooMany(path.child("rules"), rules.size(), MOST_RULES);
         }
         int index = 0;
-        for (ObjectNode rule : JsonTree.objects(rules)) {
+        for (ObjectNode rule : JsonTreeAccessors.objects(rules)) {
             FieldPath at = path.child("rules").index(index++);
             if (!rule.has("succeededCount") && !rule.has("succeededIndexes")) {
                 errors.required(at, "at least one of succeededCount or succeededIndexes must be specified");
             }
             indexes(spec, rule, at, errors);
             ValueValidation.notNegative(rule, "succeededCount", at, errors);
-            if (JsonTree.number(rule, "succeededCount", 0) > JsonTree.number(spec, "completions", Long.MAX_VALUE)) {
+            if (JsonTreeAccessors.number(rule, "succeededCount", 0)
+                    > JsonTreeAccessors.number(spec, "completions", Long.MAX_VALUE)) {
                 errors.invalid(
                         at.child("succeededCount"),
                         rule.path("succeededCount"),
-                        "must be less than or equal to " + JsonTree.number(spec, "completions", 0)
+                        "must be less than or equal to " + JsonTreeAccessors.number(spec, "completions", 0)
                                 + " (the number of specified completions)");
             }
         }
@@ -197,14 +199,15 @@ final class JobPolicyValidation {
         if (!rule.has("succeededIndexes")) {
             return;
         }
-        long count = JobIndexes.count(JsonTree.text(rule, "succeededIndexes"), JsonTree.number(spec, "completions", 0));
+        long count = JobIndexes.count(
+                JsonTreeAccessors.text(rule, "succeededIndexes"), JsonTreeAccessors.number(spec, "completions", 0));
         if (count < 0) {
             errors.invalid(
                     path.child("succeededIndexes"),
                     rule.path("succeededIndexes"),
                     "must be indexes below completions and ranges of them, in order: 0,2-4");
         }
-        if (JsonTree.number(rule, "succeededCount", 0) > Math.max(0, count)) {
+        if (JsonTreeAccessors.number(rule, "succeededCount", 0) > Math.max(0, count)) {
             errors.invalid(
                     path.child("succeededCount"),
                     rule.path("succeededCount"),

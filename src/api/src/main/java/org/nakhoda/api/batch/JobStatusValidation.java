@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
 import org.nakhoda.api.validation.ValueValidation;
@@ -46,9 +46,9 @@ final class JobStatusValidation {
 
     /** Whether a condition holds. */
     static boolean is(JsonNode status, String condition) {
-        for (ObjectNode one : JsonTree.objects(status, "conditions")) {
-            if (JsonTree.text(one, "type").equals(condition)) {
-                return JsonTree.text(one, "status").equals("True");
+        for (ObjectNode one : JsonTreeAccessors.objects(status, "conditions")) {
+            if (JsonTreeAccessors.text(one, "type").equals(condition)) {
+                return JsonTreeAccessors.text(one, "status").equals("True");
             }
         }
         return false;
@@ -74,18 +74,20 @@ final class JobStatusValidation {
         for (String counter : List.of("active", "succeeded", "failed", "ready", "terminating")) {
             ValueValidation.notNegative(status, counter, STATUS, errors);
         }
-        if (JsonTree.number(status, "failed", 0) < JsonTree.number(before, "failed", 0)) {
+        if (JsonTreeAccessors.number(status, "failed", 0) < JsonTreeAccessors.number(before, "failed", 0)) {
             refuse("failed", "cannot decrease the failed counter");
         }
         // an indexed job may become smaller
-        boolean elastic = JsonTree.text(spec, "completionMode").equals("Indexed")
+        boolean elastic = JsonTreeAccessors.text(spec, "completionMode").equals("Indexed")
                 && spec.path("completions").equals(spec.path("parallelism"));
-        if (!elastic && JsonTree.number(status, "succeeded", 0) < JsonTree.number(before, "succeeded", 0)) {
+        if (!elastic
+                && JsonTreeAccessors.number(status, "succeeded", 0)
+                        < JsonTreeAccessors.number(before, "succeeded", 0)) {
             refuse("succeeded", "cannot decrease the succeeded counter");
         }
         if (status.has("ready")
                 && (changes("ready") || changes("active"))
-                && JsonTree.number(status, "ready", 0) > JsonTree.number(status, "active", 0)) {
+                && JsonTreeAccessors.number(status, "ready", 0) > JsonTreeAccessors.number(status, "active", 0)) {
             refuse("ready", "cannot set more ready pods than active");
         }
     }
@@ -153,20 +155,21 @@ final class JobStatusValidation {
             refuse("completionTime", "must be equal to or after `startTime`");
         }
         boolean resumes = is(before, "Suspended") && !is(status, "Suspended");
-        if (before.has("startTime") && changes("startTime") && !JsonTree.flag(spec, "suspend") && !resumes) {
+        if (before.has("startTime") && changes("startTime") && !JsonTreeAccessors.flag(spec, "suspend") && !resumes) {
             refuse("startTime", "field is immutable for unsuspended job once set");
         }
     }
 
     private Instant time(String field) {
-        return Instant.parse(JsonTree.text(status, field));
+        return Instant.parse(JsonTreeAccessors.text(status, field));
     }
 
     private void indexes() {
-        long completions = JsonTree.number(spec, "completions", -1);
+        long completions = JsonTreeAccessors.number(spec, "completions", -1);
         if (changes("completedIndexes")) {
-            String done = JsonTree.text(status, "completedIndexes");
-            if (!done.isEmpty() && !JsonTree.text(spec, "completionMode").equals("Indexed")) {
+            String done = JsonTreeAccessors.text(status, "completedIndexes");
+            if (!done.isEmpty()
+                    && !JsonTreeAccessors.text(spec, "completionMode").equals("Indexed")) {
                 refuse("completedIndexes", "cannot set non-empty completedIndexes when non-indexed completion mode");
             }
             wellFormed("completedIndexes", completions);
@@ -181,7 +184,7 @@ final class JobStatusValidation {
     }
 
     private void wellFormed(String field, long completions) {
-        if (completions >= 0 && JobIndexes.count(JsonTree.text(status, field), completions) < 0) {
+        if (completions >= 0 && JobIndexes.count(JsonTreeAccessors.text(status, field), completions) < 0) {
             refuse(field, "must be indexes below completions and ranges of them, in order: 0,2-4");
         }
     }
@@ -193,11 +196,12 @@ final class JobStatusValidation {
         }
         boolean ends = !isOver(before);
         for (String pods : List.of("active", "terminating")) {
-            if ((ends || changes(pods)) && JsonTree.number(status, pods, 0) > 0) {
+            if ((ends || changes(pods)) && JsonTreeAccessors.number(status, pods, 0) > 0) {
                 refuse(pods, pods + ">0 is invalid for finished job");
             }
         }
-        boolean empty = JsonTree.flag(spec, "suspend") && JsonTree.number(spec, "completions", 1) == 0;
+        boolean empty =
+                JsonTreeAccessors.flag(spec, "suspend") && JsonTreeAccessors.number(spec, "completions", 1) == 0;
         if ((ends || changes("startTime")) && !status.has("startTime") && !empty) {
             errors.required(STATUS.child("startTime"), "startTime is required for finished job");
         }

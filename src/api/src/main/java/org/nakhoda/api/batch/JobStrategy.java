@@ -3,7 +3,7 @@ package org.nakhoda.api.batch;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.core.PodDefaults;
 import org.nakhoda.api.core.PodSpecValidation;
@@ -42,32 +42,32 @@ final class JobStrategy extends ObjectStrategy {
     public void setDefaults(ObjectNode job) {
         if (job.get("spec") instanceof ObjectNode spec) {
             specDefaults(spec);
-            JsonTree.defaultFlag(spec, "manualSelector", false);
+            JsonTreeAccessors.defaultFlag(spec, "manualSelector", false);
             JsonNode labels = spec.path("template").path("metadata").path("labels");
-            if (!JsonTree.isEmpty(labels)
-                    && JsonTree.isEmpty(job.path("metadata").path("labels"))) {
-                JsonTree.child(job, "metadata").set("labels", labels.deepCopy());
+            if (!JsonTreeAccessors.isEmpty(labels)
+                    && JsonTreeAccessors.isEmpty(job.path("metadata").path("labels"))) {
+                JsonTreeAccessors.child(job, "metadata").set("labels", labels.deepCopy());
             }
         }
     }
 
     static void specDefaults(ObjectNode spec) {
         PodDefaults.applyToTemplate(spec);
-        if (JsonTree.absent(spec, "completions") && JsonTree.absent(spec, "parallelism")) {
+        if (JsonTreeAccessors.absent(spec, "completions") && JsonTreeAccessors.absent(spec, "parallelism")) {
             spec.put("completions", 1).put("parallelism", 1);
         }
-        JsonTree.defaultNumber(spec, "parallelism", 1);
+        JsonTreeAccessors.defaultNumber(spec, "parallelism", 1);
         if (spec.has("backoffLimitPerIndex")) {
-            JsonTree.defaultNumber(spec, "backoffLimit", Integer.MAX_VALUE);
+            JsonTreeAccessors.defaultNumber(spec, "backoffLimit", Integer.MAX_VALUE);
         }
-        JsonTree.defaultNumber(spec, "backoffLimit", 6);
-        JsonTree.defaultChoice(spec, "completionMode", "NonIndexed");
-        JsonTree.defaultFlag(spec, "suspend", false);
-        for (ObjectNode rule : JsonTree.objects(spec.path("podFailurePolicy"), "rules")) {
-            JsonTree.objects(rule, "onPodConditions")
-                    .forEach(pattern -> JsonTree.defaultText(pattern, "status", "True"));
+        JsonTreeAccessors.defaultNumber(spec, "backoffLimit", 6);
+        JsonTreeAccessors.defaultChoice(spec, "completionMode", "NonIndexed");
+        JsonTreeAccessors.defaultFlag(spec, "suspend", false);
+        for (ObjectNode rule : JsonTreeAccessors.objects(spec.path("podFailurePolicy"), "rules")) {
+            JsonTreeAccessors.objects(rule, "onPodConditions")
+                    .forEach(pattern -> JsonTreeAccessors.defaultText(pattern, "status", "True"));
         }
-        JsonTree.defaultChoice(
+        JsonTreeAccessors.defaultChoice(
                 spec, "podReplacementPolicy", spec.has("podFailurePolicy") ? "Failed" : "TerminatingOrFailed");
     }
 
@@ -78,20 +78,21 @@ final class JobStrategy extends ObjectStrategy {
     @Override
     public void prepareForCreate(ObjectNode job, Instant now) {
         super.prepareForCreate(job, now);
-        if (!(job.get("spec") instanceof ObjectNode spec) || JsonTree.flag(spec, "manualSelector")) {
+        if (!(job.get("spec") instanceof ObjectNode spec) || JsonTreeAccessors.flag(spec, "manualSelector")) {
             return;
         }
-        String uid = JsonTree.text(job, "metadata", "uid");
-        String name = JsonTree.text(job, "metadata", "name");
+        String uid = JsonTreeAccessors.text(job, "metadata", "uid");
+        String name = JsonTreeAccessors.text(job, "metadata", "name");
         if (spec.get("template") instanceof ObjectNode template && !uid.isEmpty()) {
-            ObjectNode labels = JsonTree.child(JsonTree.child(template, "metadata"), "labels");
+            ObjectNode labels = JsonTreeAccessors.child(JsonTreeAccessors.child(template, "metadata"), "labels");
             JsonNode own = job.path("metadata").path("labels");
-            boolean shared = JsonTree.isEmpty(own) || own.equals(labels);
+            boolean shared = JsonTreeAccessors.isEmpty(own) || own.equals(labels);
             labels.put(UID_LABEL, uid).put("controller-uid", uid);
             labels.put(NAME_LABEL, name).put("job-name", name);
-            JsonTree.child(JsonTree.child(spec, "selector"), "matchLabels").put(UID_LABEL, uid);
+            JsonTreeAccessors.child(JsonTreeAccessors.child(spec, "selector"), "matchLabels")
+                    .put(UID_LABEL, uid);
             if (shared) {
-                JsonTree.child(job, "metadata").set("labels", labels.deepCopy());
+                JsonTreeAccessors.child(job, "metadata").set("labels", labels.deepCopy());
             }
         }
     }
@@ -105,7 +106,7 @@ final class JobStrategy extends ObjectStrategy {
         hostNames(job, errors);
         if (!spec.path("selector").isObject()) {
             errors.required(SPEC.child("selector"), "");
-        } else if (!JsonTree.contains(
+        } else if (!JsonTreeAccessors.contains(
                 spec.path("template").path("metadata").path("labels"),
                 spec.path("selector").path("matchLabels"))) {
             errors.invalid(
@@ -117,13 +118,13 @@ final class JobStrategy extends ObjectStrategy {
 
     /** The pods of an indexed job are called by its name and their index. */
     private static void hostNames(ObjectNode job, FieldErrors errors) {
-        long completions = JsonTree.number(job.path("spec"), "completions", 0);
-        if (JsonTree.text(job, "spec", "completionMode").equals("Indexed") && completions > 0) {
-            String last = JsonTree.text(job, "metadata", "name") + "-" + (completions - 1);
+        long completions = JsonTreeAccessors.number(job.path("spec"), "completions", 0);
+        if (JsonTreeAccessors.text(job, "spec", "completionMode").equals("Indexed") && completions > 0) {
+            String last = JsonTreeAccessors.text(job, "metadata", "name") + "-" + (completions - 1);
             if (NameValidation.label(last) != null) {
                 errors.invalid(
                         FieldPath.of("metadata").child("name"),
-                        JsonTree.text(job, "metadata", "name"),
+                        JsonTreeAccessors.text(job, "metadata", "name"),
                         "results in the invalid pod host name " + last + ": " + NameValidation.label(last));
             }
         }
@@ -132,15 +133,15 @@ final class JobStrategy extends ObjectStrategy {
     /** Unless it selects by hand, a job's selector is what the API server has made of its uid. */
     private static void generatedSelector(ObjectNode job, FieldErrors errors) {
         JsonNode selector = job.path("spec").path("selector");
-        String uid = JsonTree.text(job, "metadata", "uid");
-        if (JsonTree.flag(job.path("spec"), "manualSelector") || uid.isEmpty() || !selector.isObject()) {
+        String uid = JsonTreeAccessors.text(job, "metadata", "uid");
+        if (JsonTreeAccessors.flag(job.path("spec"), "manualSelector") || uid.isEmpty() || !selector.isObject()) {
             return;
         }
         JsonNode labels = selector.path("matchLabels");
         boolean generated = selector.size() == 1
                 && labels.size() == 1
-                && (JsonTree.text(labels, UID_LABEL).equals(uid)
-                        || JsonTree.text(labels, "controller-uid").equals(uid));
+                && (JsonTreeAccessors.text(labels, UID_LABEL).equals(uid)
+                        || JsonTreeAccessors.text(labels, "controller-uid").equals(uid));
         if (!generated) {
             errors.invalid(SPEC.child("selector"), selector, "`selector` not auto-generated");
         }
@@ -163,9 +164,9 @@ final class JobStrategy extends ObjectStrategy {
     }
 
     static List<String> warnings(JsonNode spec, FieldPath path, List<String> ofTemplate) {
-        boolean vast = JsonTree.text(spec, "completionMode").equals("Indexed")
-                && JsonTree.number(spec, "completions", 0) > 100_000
-                && JsonTree.number(spec, "parallelism", 0) > 10_000;
+        boolean vast = JsonTreeAccessors.text(spec, "completionMode").equals("Indexed")
+                && JsonTreeAccessors.number(spec, "completions", 0) > 100_000
+                && JsonTreeAccessors.number(spec, "parallelism", 0) > 10_000;
         if (!vast) {
             return ofTemplate;
         }
@@ -187,17 +188,18 @@ final class JobStrategy extends ObjectStrategy {
         }
         ValueValidation.oneOf(spec, "completionMode", List.of("Indexed", "NonIndexed"), path, errors);
         ValueValidation.oneOf(spec, "podReplacementPolicy", List.of("Failed", "TerminatingOrFailed"), path, errors);
-        if (JsonTree.text(spec, "completionMode").equals("Indexed") && !spec.has("completions")) {
+        if (JsonTreeAccessors.text(spec, "completionMode").equals("Indexed") && !spec.has("completions")) {
             errors.required(path.child("completions"), "when completion mode is Indexed");
         }
-        if (JsonTree.text(spec, "completionMode").equals("Indexed")
-                && JsonTree.number(spec, "parallelism", 0) > MOST_INDEXED) {
+        if (JsonTreeAccessors.text(spec, "completionMode").equals("Indexed")
+                && JsonTreeAccessors.number(spec, "parallelism", 0) > MOST_INDEXED) {
             errors.invalid(
                     path.child("parallelism"),
                     spec.path("parallelism"),
                     "must be less than or equal to " + MOST_INDEXED + " when completion mode is Indexed");
         }
-        if (JsonTree.text(spec.path("template").path("spec"), "restartPolicy").equals("Always")) {
+        if (JsonTreeAccessors.text(spec.path("template").path("spec"), "restartPolicy")
+                .equals("Always")) {
             errors.required(
                     path.child("template", "spec").child("restartPolicy"), "valid values: \"OnFailure\", \"Never\"");
         }

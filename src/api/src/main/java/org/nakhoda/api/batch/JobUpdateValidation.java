@@ -1,7 +1,7 @@
 package org.nakhoda.api.batch;
 
 import java.util.List;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
 import org.nakhoda.api.validation.ValueValidation;
@@ -16,7 +16,7 @@ final class JobUpdateValidation {
     private JobUpdateValidation() {}
 
     static void completions(JsonNode spec, JsonNode before, FieldErrors errors) {
-        if (!JsonTree.text(spec, "completionMode").equals("Indexed")) {
+        if (!JsonTreeAccessors.text(spec, "completionMode").equals("Indexed")) {
             ValueValidation.immutable(spec, before, "completions", SPEC, errors);
         } else if (spec.has("completions")
                 && !spec.path("completions").equals(before.path("completions"))
@@ -48,20 +48,23 @@ final class JobUpdateValidation {
     /** Whether no pod of the job is there: it is suspended, and either never was started or its controller has seen to it. */
     private static boolean rests(ObjectNode job) {
         JsonNode status = job.path("status");
-        return JsonTree.flag(job.path("spec"), "suspend")
-                && JsonTree.number(status, "active", 0) == 0
+        return JsonTreeAccessors.flag(job.path("spec"), "suspend")
+                && JsonTreeAccessors.number(status, "active", 0) == 0
                 && (!status.has("startTime") || JobStatusValidation.is(status, "Suspended"));
     }
 
     private static void takeBack(ObjectNode template, ObjectNode before) {
         for (String map : List.of("labels", "annotations")) {
-            JsonTree.carry(JsonTree.child(before.deepCopy(), "metadata"), JsonTree.child(template, "metadata"), map);
+            JsonTreeAccessors.carry(
+                    JsonTreeAccessors.child(before.deepCopy(), "metadata"),
+                    JsonTreeAccessors.child(template, "metadata"),
+                    map);
         }
         if (!(template.get("spec") instanceof ObjectNode spec) || !(before.get("spec") instanceof ObjectNode was)) {
             return;
         }
-        DIRECTIVES.forEach(field -> JsonTree.carry(was, spec, field));
-        ObjectNode affinity = JsonTree.child(spec, "affinity");
+        DIRECTIVES.forEach(field -> JsonTreeAccessors.carry(was, spec, field));
+        ObjectNode affinity = JsonTreeAccessors.child(spec, "affinity");
         JsonNode node = was.path("affinity").path("nodeAffinity");
         if (node.isMissingNode()) {
             affinity.remove("nodeAffinity");
@@ -74,7 +77,7 @@ final class JobUpdateValidation {
             for (int i = 0; i < Math.min(containers.size(), previous.size()); i++) {
                 if (containers.get(i) instanceof ObjectNode container
                         && previous.get(i) instanceof ObjectNode earlier) {
-                    JsonTree.carry(earlier, container, "resources");
+                    JsonTreeAccessors.carry(earlier, container, "resources");
                 }
             }
         }

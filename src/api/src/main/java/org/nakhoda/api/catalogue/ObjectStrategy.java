@@ -59,7 +59,7 @@ public class ObjectStrategy implements Strategy {
             }
         }
         if (generation) {
-            JsonTree.child(object, "metadata").put("generation", 1);
+            JsonTreeAccessors.child(object, "metadata").put("generation", 1);
         }
     }
 
@@ -70,24 +70,24 @@ public class ObjectStrategy implements Strategy {
 
     /** Whether an update has counted the generation up. */
     protected static boolean generationDiffers(ObjectNode object, ObjectNode old) {
-        return JsonTree.number(object.path("metadata"), "generation", 0)
-                != JsonTree.number(old.path("metadata"), "generation", 0);
+        return JsonTreeAccessors.number(object.path("metadata"), "generation", 0)
+                != JsonTreeAccessors.number(old.path("metadata"), "generation", 0);
     }
 
     @Override
     public void prepareForUpdate(ObjectNode object, ObjectNode old) {
         if (status) {
-            JsonTree.carry(old, object, "status");
+            JsonTreeAccessors.carry(old, object, "status");
         }
         if (generation) {
-            long before = JsonTree.number(old.path("metadata"), "generation", 0);
+            long before = JsonTreeAccessors.number(old.path("metadata"), "generation", 0);
             boolean beginsDeletion = object.path("metadata").has("deletionTimestamp")
                     && !old.path("metadata").has("deletionTimestamp");
             long after = specChanged(object, old) || beginsDeletion ? before + 1 : before;
             if (after == 0) {
-                JsonTree.child(object, "metadata").remove("generation");
+                JsonTreeAccessors.child(object, "metadata").remove("generation");
             } else {
-                JsonTree.child(object, "metadata").put("generation", after);
+                JsonTreeAccessors.child(object, "metadata").put("generation", after);
             }
         }
     }
@@ -95,10 +95,10 @@ public class ObjectStrategy implements Strategy {
     @Override
     public void prepareForStatusUpdate(ObjectNode object, ObjectNode old, Instant now) {
         JsonNode newStatus = object.get("status");
-        ObjectNode metadata = JsonTree.child(object, "metadata");
-        ObjectNode before = JsonTree.child(old, "metadata");
-        JsonTree.carry(before, metadata, "generation");
-        keptByStatusUpdates().forEach(field -> JsonTree.carry(before, metadata, field));
+        ObjectNode metadata = JsonTreeAccessors.child(object, "metadata");
+        ObjectNode before = JsonTreeAccessors.child(old, "metadata");
+        JsonTreeAccessors.carry(before, metadata, "generation");
+        keptByStatusUpdates().forEach(field -> JsonTreeAccessors.carry(before, metadata, field));
         object.removeAll();
         for (Map.Entry<String, JsonNode> field : old.properties()) {
             object.set(field.getKey(), field.getValue());

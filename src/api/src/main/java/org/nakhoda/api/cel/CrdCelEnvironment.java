@@ -47,7 +47,7 @@ public final class CrdCelEnvironment implements CelValidationRules.Language {
             known.faults()
                     .causes()
                     .forEach(fault -> errors.invalid(
-                            SchemaRule.whole(FieldPath.ROOT),
+                            CompiledValidationRule.whole(FieldPath.ROOT),
                             schema.path("type"),
                             "rule compile error: " + fault.field() + ": " + fault.message()));
             known.tree().judge(object, old, errors);

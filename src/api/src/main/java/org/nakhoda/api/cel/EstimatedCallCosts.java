@@ -175,9 +175,9 @@ final class EstimatedCallCosts {
     }
 
     private static CostRange selector(CostRange length) {
-        return CostRange.exactly(CostPlan.LIST)
+        return CostRange.exactly(ExpressionStepCosts.LIST)
                 .plus(characters(length))
-                .plus(length.times(0.5).times((double) (CostPlan.LIST + CostPlan.STRUCT)));
+                .plus(length.times(0.5).times((double) (ExpressionStepCosts.LIST + ExpressionStepCosts.STRUCT)));
     }
 
     private static boolean opaque(List<Argument> arguments) {

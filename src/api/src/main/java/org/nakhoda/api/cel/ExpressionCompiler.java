@@ -35,8 +35,8 @@ import java.util.function.UnaryOperator;
 
 /**
  * Compiles expressions over certain variables, with the language's own functions and Kubernetes'. Variables have the types that
- * a {@link CelTypeProvider} knows ({@link DeclaredTypes}), or {@link SimpleType#DYN}, of which nothing is checked before an
- * expression runs; their values are those of {@link DeclaredValues}.
+ * a {@link CelTypeProvider} knows ({@link CrdSchemaCelTypes}), or {@link SimpleType#DYN}, of which nothing is checked before an
+ * expression runs; their values are those of {@link CrdSchemaCelValues}.
  */
 final class ExpressionCompiler {
     private static final CelOptions OPTIONS = CelOptions.current()
@@ -85,7 +85,7 @@ final class ExpressionCompiler {
     private final CelValidator literals;
 
     /** An expression that can be run. */
-    record Compiled(String text, CelAbstractSyntaxTree tree, Program program, CostPlan plan) {
+    record Compiled(String text, CelAbstractSyntaxTree tree, Program program, ExpressionStepCosts plan) {
         CelType result() {
             return tree.getResultType();
         }
@@ -103,7 +103,7 @@ final class ExpressionCompiler {
          * @throws EvaluationFailure if the expression has no value
          */
         Object value(Map<String, ?> variables, CostBudget cost) {
-            CostMeter meter = new CostMeter(plan);
+            RuntimeCostTracker meter = new RuntimeCostTracker(plan);
             Object value = null;
             EvaluationFailure fault = null;
             try {
@@ -218,7 +218,7 @@ final class ExpressionCompiler {
             if (checked.hasError()) {
                 throw new CompilationException("compilation failed: " + checked.getErrorString(), null, field);
             }
-            return new Compiled(text, tree, cel.createProgram(tree), CostPlan.of(tree));
+            return new Compiled(text, tree, cel.createProgram(tree), ExpressionStepCosts.of(tree));
         } catch (CelValidationException | CelEvaluationException e) {
             throw new CompilationException("compilation failed: " + e.getMessage(), e, field);
         }
@@ -237,7 +237,7 @@ final class ExpressionCompiler {
             CelAbstractSyntaxTree checked = cel.check(parsed).getAst();
             CelAbstractSyntaxTree run =
                     rewritten == parsed ? checked : cel.check(rewritten).getAst();
-            return new Compiled(text, checked, cel.createProgram(run), CostPlan.of(run));
+            return new Compiled(text, checked, cel.createProgram(run), ExpressionStepCosts.of(run));
         } catch (CelValidationException | CelEvaluationException e) {
             throw new CompilationException("compilation failed: " + e.getMessage(), e, "");
         }

@@ -8,12 +8,12 @@ final class KubernetesFunctions {
         FunctionLibrary library = new FunctionLibrary();
         ListFunctions.addTo(library);
         SortBy.addTo(library);
-        TextFunctions.addTo(library);
+        RegexAndFormatFunctions.addTo(library);
         UrlFunctions.addTo(library);
-        AddressFunctions.addTo(library);
+        IpAndCidrFunctions.addTo(library);
         QuantityFunctions.addTo(library);
         FormatFunctions.addTo(library);
-        VersionFunctions.addTo(library);
+        SemverFunctions.addTo(library);
         return library;
     }
 }

@@ -59,7 +59,7 @@ public final class PolicyActivation {
         }
 
         private static Object value(JsonNode json) {
-            return json == null ? NullValue.NULL_VALUE : DeclaredValues.of(json);
+            return json == null ? NullValue.NULL_VALUE : CrdSchemaCelValues.of(json);
         }
     }
 

@@ -15,9 +15,13 @@ final class QuantityFunctions {
 
     static void addTo(FunctionLibrary library) {
         library.global("quantity", QUANTITY, a -> Quantity.parse((String) a[0]), STRING)
-                .global("isQuantity", BOOL, a -> ParseCheck.succeeds(() -> Quantity.parse((String) a[0])), STRING)
+                .global(
+                        "isQuantity",
+                        BOOL,
+                        a -> IsParsableFunctions.succeeds(() -> Quantity.parse((String) a[0])),
+                        STRING)
                 .member("sign", INT, a -> (long) ((Quantity) a[0]).signum(), QUANTITY)
-                .member("isInteger", BOOL, a -> ParseCheck.succeeds(() -> whole(a[0])), QUANTITY)
+                .member("isInteger", BOOL, a -> IsParsableFunctions.succeeds(() -> whole(a[0])), QUANTITY)
                 .member("asInteger", INT, a -> whole(a[0]), QUANTITY)
                 .member("asApproximateFloat", DOUBLE, a -> amount(a[0]).doubleValue(), QUANTITY)
                 .member("add", QUANTITY, a -> ((Quantity) a[0]).add((Quantity) a[1]), QUANTITY, QUANTITY)

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.nakhoda.api.apiextensions.CelValidationRules;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
 import tools.jackson.databind.JsonNode;
@@ -17,7 +17,7 @@ final class RuleCompiler {
     private static final long UNBOUNDED = -1;
 
     private final FieldErrors errors;
-    private final RuleCosts costs;
+    private final RuleCostLimitCheck costs;
 
     /**
      * Where a part of a schema stands.
@@ -37,7 +37,7 @@ final class RuleCompiler {
         }
     }
 
-    private RuleCompiler(FieldErrors errors, RuleCosts costs) {
+    private RuleCompiler(FieldErrors errors, RuleCostLimitCheck costs) {
         this.errors = errors;
         this.costs = costs;
     }
@@ -55,7 +55,7 @@ final class RuleCompiler {
 
     /** As {@link #compile}, and names what can cost too much as well, and defaults that break a rule. */
     static void check(JsonNode schema, FieldPath path, FieldErrors errors) {
-        RuleCosts costs = new RuleCosts();
+        RuleCostLimitCheck costs = new RuleCostLimitCheck();
         FieldErrors found = new FieldErrors();
         new RuleCompiler(found, costs).whole(schema, new SchemaLocation(path, true, null, 1));
         costs.judge(path, found);
@@ -72,7 +72,7 @@ final class RuleCompiler {
 
     private RuleTree compile(JsonNode schema, SchemaLocation place) {
         FieldPath path = place.path();
-        List<SchemaRule> rules = schema.path(RULES).isEmpty() ? List.of() : rules(schema, place);
+        List<CompiledValidationRule> rules = schema.path(RULES).isEmpty() ? List.of() : rules(schema, place);
         RuleTree tree = new RuleTree(schema, place.resource(), rules);
         JsonNode additional = schema.path("additionalProperties");
         long entries = additional.isObject() ? stated(schema, "maxProperties") : 1;
@@ -84,7 +84,8 @@ final class RuleCompiler {
             tree.values(compile(additional, place.below(path.child("additionalProperties"), entries)));
         }
         if (schema.path("items").isObject()) {
-            boolean keyed = JsonTree.text(schema, "x-kubernetes-list-type").equals("map");
+            boolean keyed =
+                    JsonTreeAccessors.text(schema, "x-kubernetes-list-type").equals("map");
             SchemaLocation list = keyed ? place : place.uncorrelated();
             tree.items(compile(schema.path("items"), list.below(path.child("items"), stated(schema, "maxItems"))));
         }
@@ -96,16 +97,16 @@ final class RuleCompiler {
         return limit.isNumber() ? Math.max(0, limit.asLong()) : UNBOUNDED;
     }
 
-    private List<SchemaRule> rules(JsonNode schema, SchemaLocation place) {
+    private List<CompiledValidationRule> rules(JsonNode schema, SchemaLocation place) {
         FieldPath path = place.path().child(RULES);
-        DeclaredTypes types = new DeclaredTypes(schema, place.resource());
+        CrdSchemaCelTypes types = new CrdSchemaCelTypes(schema, place.resource());
         CelType self = types.root();
         if (self == null) {
             errors.invalid(path, schema.path(RULES), "rules require a schema that specifies the value's type");
             return List.of();
         }
         SchemaSizeEstimates sizes = costs == null ? null : SchemaSizeEstimates.of(schema, place.resource());
-        List<SchemaRule> rules = new ArrayList<>();
+        List<CompiledValidationRule> rules = new ArrayList<>();
         ExpressionCompiler plain = null;
         ExpressionCompiler optional = null;
         int at = 0;
@@ -114,14 +115,15 @@ final class RuleCompiler {
             if (!RuleFieldValidation.check(stated, schema, here, errors)) {
                 continue;
             }
-            boolean optionalOld = JsonTree.flag(stated, "optionalOldSelf");
+            boolean optionalOld = JsonTreeAccessors.flag(stated, "optionalOldSelf");
             if (optionalOld && optional == null) {
                 optional = over(types, self, OptionalType.create(self));
             } else if (!optionalOld && plain == null) {
                 plain = over(types, self, self);
             }
             try {
-                SchemaRule rule = SchemaRule.compile(stated, schema, optionalOld ? optional : plain);
+                CompiledValidationRule rule =
+                        CompiledValidationRule.compile(stated, schema, optionalOld ? optional : plain);
                 rules.add(rule);
                 if (sizes != null) {
                     estimate(rule, sizes, place.times(), here);
@@ -135,8 +137,8 @@ final class RuleCompiler {
     }
 
     /** A message is computed once for an object at fault, a rule for each of its values. */
-    private void estimate(SchemaRule rule, SchemaSizeEstimates sizes, long times, FieldPath path) {
-        long once = CostEstimate.most(rule.rule().tree(), sizes);
+    private void estimate(CompiledValidationRule rule, SchemaSizeEstimates sizes, long times, FieldPath path) {
+        long once = StaticCostEstimator.most(rule.rule().tree(), sizes);
         costs.add(
                 "rule",
                 CostRange.product(once, times == UNBOUNDED ? sizes.cardinality() : times),
@@ -145,13 +147,13 @@ final class RuleCompiler {
         if (rule.message() != null) {
             costs.add(
                     "messageExpression",
-                    CostEstimate.most(rule.message().tree(), sizes),
+                    StaticCostEstimator.most(rule.message().tree(), sizes),
                     path.child("messageExpression"),
                     errors);
         }
     }
 
-    private void transition(SchemaRule rule, SchemaLocation place, FieldPath path) {
+    private void transition(CompiledValidationRule rule, SchemaLocation place, FieldPath path) {
         if (rule.transition() && place.uncorrelatable() != null) {
             errors.invalid(
                     path.child("rule"),
@@ -166,8 +168,9 @@ final class RuleCompiler {
         }
     }
 
-    private static ExpressionCompiler over(DeclaredTypes types, CelType self, CelType old) {
-        return ExpressionCompiler.over(types, Map.of(SchemaRule.SELF, self, SchemaRule.OLD_SELF, old));
+    private static ExpressionCompiler over(CrdSchemaCelTypes types, CelType self, CelType old) {
+        return ExpressionCompiler.over(
+                types, Map.of(CompiledValidationRule.SELF, self, CompiledValidationRule.OLD_SELF, old));
     }
 
     /** A schema's default values must satisfy its rules, too. */

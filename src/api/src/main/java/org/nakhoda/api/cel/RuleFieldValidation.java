@@ -3,7 +3,7 @@ package org.nakhoda.api.cel;
 import com.google.re2j.Pattern;
 import java.util.List;
 import org.nakhoda.api.apiextensions.SchemaPath;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
 import org.nakhoda.api.validation.ValueValidation;
@@ -19,8 +19,8 @@ final class RuleFieldValidation {
 
     /** @return whether the rule's expressions are worth a look */
     static boolean check(JsonNode stated, JsonNode schema, FieldPath path, FieldErrors errors) {
-        String rule = JsonTree.text(stated, "rule").strip();
-        String message = JsonTree.text(stated, "message");
+        String rule = JsonTreeAccessors.text(stated, "rule").strip();
+        String message = JsonTreeAccessors.text(stated, "message");
         if (rule.isEmpty()) {
             errors.required(path.child("rule"), "rule is not specified");
         } else if (!message.isEmpty() && message.isBlank()) {
@@ -30,12 +30,12 @@ final class RuleFieldValidation {
         } else if (hasLineBreak(rule) && message.isEmpty()) {
             errors.required(path.child("message"), "message must be specified if rule contains line breaks");
         }
-        String computed = JsonTree.text(stated, "messageExpression");
+        String computed = JsonTreeAccessors.text(stated, "messageExpression");
         if (!computed.isEmpty() && computed.isBlank()) {
             errors.required(path.child("messageExpression"), "messageExpression must be non-empty if specified");
         }
         ValueValidation.oneOf(stated, "reason", REASONS, path, errors);
-        fieldPath(JsonTree.text(stated, "fieldPath"), schema, path.child("fieldPath"), errors);
+        fieldPath(JsonTreeAccessors.text(stated, "fieldPath"), schema, path.child("fieldPath"), errors);
         return !rule.isEmpty() && (computed.isEmpty() || !computed.isBlank());
     }
 

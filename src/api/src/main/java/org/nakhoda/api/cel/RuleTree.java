@@ -3,8 +3,8 @@ package org.nakhoda.api.cel;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.nakhoda.api.apiextensions.CorrelatedValue;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.apiextensions.ValueWithOldValue;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
 import tools.jackson.databind.JsonNode;
@@ -13,12 +13,12 @@ import tools.jackson.databind.JsonNode;
 final class RuleTree {
     private final JsonNode schema;
     private final boolean resource;
-    private final List<SchemaRule> rules;
+    private final List<CompiledValidationRule> rules;
     private final Map<String, RuleTree> properties = new HashMap<>();
     private RuleTree values;
     private RuleTree items;
 
-    RuleTree(JsonNode schema, boolean resource, List<SchemaRule> rules) {
+    RuleTree(JsonNode schema, boolean resource, List<CompiledValidationRule> rules) {
         this.schema = schema;
         this.resource = resource;
         this.rules = rules;
@@ -43,12 +43,12 @@ final class RuleTree {
     }
 
     void judge(JsonNode object, JsonNode old, FieldErrors errors) {
-        judge(object, CorrelatedValue.of(schema, object, old), FieldPath.ROOT, new CostBudget(), errors);
+        judge(object, ValueWithOldValue.of(schema, object, old), FieldPath.ROOT, new CostBudget(), errors);
     }
 
     /** Of a part of an object that is new. */
     void judge(JsonNode value, FieldPath path, FieldErrors errors) {
-        judge(value, CorrelatedValue.NONE, path, new CostBudget(), errors);
+        judge(value, ValueWithOldValue.NONE, path, new CostBudget(), errors);
     }
 
     /**
@@ -56,7 +56,8 @@ final class RuleTree {
      *
      * @return false if nothing more can be evaluated
      */
-    private boolean judge(JsonNode value, CorrelatedValue before, FieldPath path, CostBudget cost, FieldErrors errors) {
+    private boolean judge(
+            JsonNode value, ValueWithOldValue before, FieldPath path, CostBudget cost, FieldErrors errors) {
         if (value.isNull()) {
             return true;
         }
@@ -80,18 +81,18 @@ final class RuleTree {
     }
 
     private boolean judgeRules(
-            JsonNode value, CorrelatedValue before, FieldPath path, CostBudget cost, FieldErrors errors) {
+            JsonNode value, ValueWithOldValue before, FieldPath path, CostBudget cost, FieldErrors errors) {
         Object self = null;
         Object old = null;
-        for (SchemaRule rule : rules) {
+        for (CompiledValidationRule rule : rules) {
             if (!rule.transition() && before.unchanged()) {
                 continue;
             }
             if (self == null) {
-                self = DeclaredValues.of(schema, value, resource);
-                old = before.old() == null ? null : DeclaredValues.of(schema, before.old(), resource);
+                self = CrdSchemaCelValues.of(schema, value, resource);
+                old = before.old() == null ? null : CrdSchemaCelValues.of(schema, before.old(), resource);
             }
-            if (!rule.judge(self, old, JsonTree.text(schema, "type"), path, cost, errors)) {
+            if (!rule.judge(self, old, JsonTreeAccessors.text(schema, "type"), path, cost, errors)) {
                 return false;
             }
         }

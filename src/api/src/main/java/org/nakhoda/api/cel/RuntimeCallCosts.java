@@ -62,7 +62,7 @@ final class RuntimeCallCosts {
     }
 
     /** A call that makes a list. */
-    static final long MADE = 1 + CostPlan.LIST;
+    static final long MADE = 1 + ExpressionStepCosts.LIST;
 
     /** Asking an authorizer costs so much that an expression can do it twice. */
     static final long AUTHORIZATION = 350_000;

@@ -6,7 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
@@ -27,12 +27,13 @@ record SchemaSizeEstimates(
     private static final SchemaSizeEstimates KEY = leaf(0, 2);
 
     static SchemaSizeEstimates of(JsonNode schema, boolean resource) {
-        if (JsonTree.flag(schema, "x-kubernetes-int-or-string")) {
+        if (JsonTreeAccessors.flag(schema, "x-kubernetes-int-or-string")) {
             return leaf(stated(schema, "maxLength", 4, TEXT), 1);
         }
-        return switch (JsonTree.text(schema, "type")) {
+        return switch (JsonTreeAccessors.text(schema, "type")) {
             case "array" -> list(schema);
-            case "object" -> object(schema, resource || JsonTree.flag(schema, "x-kubernetes-embedded-resource"));
+            case "object" ->
+                object(schema, resource || JsonTreeAccessors.flag(schema, "x-kubernetes-embedded-resource"));
             case "string" -> text(schema);
             case "boolean" -> leaf(0, 4);
             case "number", "integer" -> leaf(0, 1);
@@ -92,7 +93,7 @@ record SchemaSizeEstimates(
     }
 
     private static SchemaSizeEstimates text(JsonNode schema) {
-        return switch (JsonTree.text(schema, "format")) {
+        return switch (JsonTreeAccessors.text(schema, "format")) {
             case "byte" -> leaf(stated(schema, "maxLength", 1, TEXT), 2);
             case "duration" -> leaf(TIME, 3);
             case "date" -> leaf(DATE, DATE);

@@ -20,7 +20,7 @@ final class UrlFunctions {
 
     static void addTo(FunctionLibrary library) {
         library.global("url", OpaqueTypes.URL, a -> parse((String) a[0]), STRING)
-                .global("isURL", BOOL, a -> ParseCheck.succeeds(() -> parse((String) a[0])), STRING)
+                .global("isURL", BOOL, a -> IsParsableFunctions.succeeds(() -> parse((String) a[0])), STRING)
                 .member("getScheme", STRING, a -> orEmpty(((URI) a[0]).getScheme()), OpaqueTypes.URL)
                 .member("getHost", STRING, a -> host((URI) a[0]), OpaqueTypes.URL)
                 .member("getHostname", STRING, a -> hostname((URI) a[0]), OpaqueTypes.URL)

@@ -5,7 +5,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
 import org.nakhoda.api.validation.ValueValidation;
@@ -20,8 +20,8 @@ final class CertificateConditions {
     private CertificateConditions() {}
 
     static boolean has(JsonNode request, String type) {
-        for (ObjectNode condition : JsonTree.objects(request.path("status"), "conditions")) {
-            if (JsonTree.text(condition, "type").equals(type)) {
+        for (ObjectNode condition : JsonTreeAccessors.objects(request.path("status"), "conditions")) {
+            if (JsonTreeAccessors.text(condition, "type").equals(type)) {
                 return true;
             }
         }
@@ -31,20 +31,20 @@ final class CertificateConditions {
     /** Gives new and changed conditions their times. */
     static void complete(ObjectNode request, ObjectNode old, Instant now) {
         String time = now.truncatedTo(ChronoUnit.SECONDS).toString();
-        for (ObjectNode condition : JsonTree.objects(request.path("status"), "conditions")) {
-            JsonTree.defaultText(condition, "lastUpdateTime", time);
-            if (JsonTree.text(condition, "lastTransitionTime").isEmpty()) {
-                ObjectNode before = of(old, JsonTree.text(condition, "type"));
+        for (ObjectNode condition : JsonTreeAccessors.objects(request.path("status"), "conditions")) {
+            JsonTreeAccessors.defaultText(condition, "lastUpdateTime", time);
+            if (JsonTreeAccessors.text(condition, "lastTransitionTime").isEmpty()) {
+                ObjectNode before = of(old, JsonTreeAccessors.text(condition, "type"));
                 boolean same = before != null && before.path("status").equals(condition.path("status"));
-                String since = same ? JsonTree.text(before, "lastTransitionTime") : "";
+                String since = same ? JsonTreeAccessors.text(before, "lastTransitionTime") : "";
                 condition.put("lastTransitionTime", since.isEmpty() ? time : since);
             }
         }
     }
 
     private static ObjectNode of(ObjectNode request, String type) {
-        for (ObjectNode condition : JsonTree.objects(request.path("status"), "conditions")) {
-            if (JsonTree.text(condition, "type").equals(type)) {
+        for (ObjectNode condition : JsonTreeAccessors.objects(request.path("status"), "conditions")) {
+            if (JsonTreeAccessors.text(condition, "type").equals(type)) {
                 return condition;
             }
         }
@@ -54,9 +54,9 @@ final class CertificateConditions {
     static void validate(ObjectNode request, FieldErrors errors) {
         Set<String> seen = new HashSet<>();
         int index = 0;
-        for (ObjectNode condition : JsonTree.objects(request.path("status"), "conditions")) {
+        for (ObjectNode condition : JsonTreeAccessors.objects(request.path("status"), "conditions")) {
             FieldPath at = PATH.index(index++);
-            String type = JsonTree.text(condition, "type");
+            String type = JsonTreeAccessors.text(condition, "type");
             if (type.isEmpty()) {
                 errors.required(at.child("type"), "");
             } else if (!seen.add(type)) {

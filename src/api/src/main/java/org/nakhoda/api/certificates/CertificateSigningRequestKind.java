@@ -1,9 +1,9 @@
 package org.nakhoda.api.certificates;
 
 import java.time.Duration;
-import org.nakhoda.api.catalogue.Columns;
+import org.nakhoda.api.catalogue.ColumnFactories;
 import org.nakhoda.api.catalogue.HumanDuration;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.schema.BuiltinSchemas;
 import tools.jackson.databind.node.ObjectNode;
@@ -20,24 +20,28 @@ public final class CertificateSigningRequestKind {
                 .subresources("approval", "status")
                 .schema(BuiltinSchemas.of("io.k8s.api.certificates.v1.CertificateSigningRequest"))
                 .strategy(new CertificateSigningRequestStrategy())
-                .selectable("spec.signerName", o -> JsonTree.text(o, "spec", "signerName"))
+                .selectable("spec.signerName", o -> JsonTreeAccessors.text(o, "spec", "signerName"))
                 .columns(
-                        Columns.NAME,
-                        Columns.AGE,
-                        Columns.text("SignerName", "The requested signer", o -> JsonTree.text(o, "spec", "signerName")),
-                        Columns.text("Requestor", "The requesting user", o -> JsonTree.text(o, "spec", "username")),
-                        Columns.text(
+                        ColumnFactories.NAME,
+                        ColumnFactories.AGE,
+                        ColumnFactories.text(
+                                "SignerName",
+                                "The requested signer",
+                                o -> JsonTreeAccessors.text(o, "spec", "signerName")),
+                        ColumnFactories.text(
+                                "Requestor", "The requesting user", o -> JsonTreeAccessors.text(o, "spec", "username")),
+                        ColumnFactories.text(
                                 "RequestedDuration",
                                 "Requested validity of the certificate",
                                 CertificateSigningRequestKind::duration),
-                        Columns.text(
+                        ColumnFactories.text(
                                 "Condition", "Approval and issuance state", CertificateSigningRequestKind::condition))
                 .build();
     }
 
     private static String duration(ObjectNode request) {
-        long seconds = JsonTree.number(request.path("spec"), "expirationSeconds", 0);
-        return seconds == 0 ? Columns.NONE : HumanDuration.of(Duration.ofSeconds(seconds));
+        long seconds = JsonTreeAccessors.number(request.path("spec"), "expirationSeconds", 0);
+        return seconds == 0 ? ColumnFactories.NONE : HumanDuration.of(Duration.ofSeconds(seconds));
     }
 
     private static String condition(ObjectNode request) {
@@ -47,6 +51,6 @@ public final class CertificateSigningRequestKind {
         if (CertificateConditions.has(request, "Failed")) {
             text += ",Failed";
         }
-        return JsonTree.text(request, "status", "certificate").isEmpty() ? text : text + ",Issued";
+        return JsonTreeAccessors.text(request, "status", "certificate").isEmpty() ? text : text + ",Issued";
     }
 }

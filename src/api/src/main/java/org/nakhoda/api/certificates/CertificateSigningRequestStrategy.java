@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
 import org.nakhoda.api.json.Json;
@@ -62,7 +62,7 @@ public final class CertificateSigningRequestStrategy extends ObjectStrategy {
         super.validate(request, errors);
         JsonNode spec = request.path("spec");
         try {
-            CertificateRequest.parse(JsonTree.text(spec, "request"));
+            CertificateRequest.parse(JsonTreeAccessors.text(spec, "request"));
         } catch (CertificateParsingException e) {
             errors.invalid(SPEC.child("request"), spec.path("request"), e.getMessage());
         }
@@ -79,7 +79,7 @@ public final class CertificateSigningRequestStrategy extends ObjectStrategy {
             }
         }
         signerName(spec, errors);
-        if (JsonTree.number(spec, "expirationSeconds", LEAST_SECONDS) < LEAST_SECONDS) {
+        if (JsonTreeAccessors.number(spec, "expirationSeconds", LEAST_SECONDS) < LEAST_SECONDS) {
             errors.invalid(
                     SPEC.child("expirationSeconds"),
                     spec.path("expirationSeconds"),
@@ -92,7 +92,7 @@ public final class CertificateSigningRequestStrategy extends ObjectStrategy {
         if (!ValueValidation.required(spec, "signerName", SPEC, errors)) {
             return;
         }
-        String name = JsonTree.text(spec, "signerName");
+        String name = JsonTreeAccessors.text(spec, "signerName");
         int slash = name.indexOf('/');
         String fault = null;
         if (name.equals(LEGACY_SIGNER)) {
@@ -129,7 +129,7 @@ public final class CertificateSigningRequestStrategy extends ObjectStrategy {
     @Override
     public void prepareForUpdate(ObjectNode request, ObjectNode old) {
         super.prepareForUpdate(request, old);
-        JsonTree.carry(old, request, "spec");
+        JsonTreeAccessors.carry(old, request, "spec");
     }
 
     /** Everything but the verdicts, which only the approval subresource writes. */
@@ -137,18 +137,18 @@ public final class CertificateSigningRequestStrategy extends ObjectStrategy {
     public void prepareForStatusUpdate(ObjectNode request, ObjectNode old, Instant now) {
         super.prepareForStatusUpdate(request, old, now);
         ArrayNode conditions = Json.array();
-        for (ObjectNode condition : JsonTree.objects(old.path("status"), "conditions")) {
-            if (CertificateConditions.VERDICTS.contains(JsonTree.text(condition, "type"))) {
+        for (ObjectNode condition : JsonTreeAccessors.objects(old.path("status"), "conditions")) {
+            if (CertificateConditions.VERDICTS.contains(JsonTreeAccessors.text(condition, "type"))) {
                 conditions.add(condition);
             }
         }
-        for (ObjectNode condition : JsonTree.objects(request.path("status"), "conditions")) {
-            if (!CertificateConditions.VERDICTS.contains(JsonTree.text(condition, "type"))) {
+        for (ObjectNode condition : JsonTreeAccessors.objects(request.path("status"), "conditions")) {
+            if (!CertificateConditions.VERDICTS.contains(JsonTreeAccessors.text(condition, "type"))) {
                 conditions.add(condition);
             }
         }
         if (!conditions.isEmpty()) {
-            JsonTree.child(request, "status").set("conditions", conditions);
+            JsonTreeAccessors.child(request, "status").set("conditions", conditions);
         }
     }
 
@@ -159,7 +159,7 @@ public final class CertificateSigningRequestStrategy extends ObjectStrategy {
         CertificateConditions.kept(request, old, Set.of("Failed"), errors);
         JsonNode certificate = request.path("status").path("certificate");
         FieldPath path = FieldPath.of("status").child("certificate");
-        String before = JsonTree.text(old, "status", "certificate");
+        String before = JsonTreeAccessors.text(old, "status", "certificate");
         if (!before.isEmpty() && !before.equals(certificate.asString(""))) {
             errors.forbidden(path, "updates may not change or remove a certificate");
         } else if (!before.equals(certificate.asString(""))) {
@@ -174,9 +174,9 @@ public final class CertificateSigningRequestStrategy extends ObjectStrategy {
         ObjectNode request = old.deepCopy();
         JsonNode conditions = wanted.path("status").path("conditions");
         if (conditions.isEmpty()) {
-            JsonTree.child(request, "status").remove("conditions");
+            JsonTreeAccessors.child(request, "status").remove("conditions");
         } else {
-            JsonTree.child(request, "status").set("conditions", conditions.deepCopy());
+            JsonTreeAccessors.child(request, "status").set("conditions", conditions.deepCopy());
         }
         CertificateConditions.complete(request, old, now);
         return request;

@@ -1,7 +1,7 @@
 package org.nakhoda.api.coordination;
 
-import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.ColumnFactories;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.schema.BuiltinSchemas;
 
@@ -17,12 +17,12 @@ public final class LeaseKind {
                 .schema(BuiltinSchemas.of("io.k8s.api.coordination.v1.Lease"))
                 .strategy(new LeaseStrategy())
                 .columns(
-                        Columns.NAME,
-                        Columns.text(
+                        ColumnFactories.NAME,
+                        ColumnFactories.text(
                                 "Holder",
                                 "Current holder of the lease",
-                                o -> JsonTree.text(o.path("spec"), "holderIdentity")),
-                        Columns.AGE)
+                                o -> JsonTreeAccessors.text(o.path("spec"), "holderIdentity")),
+                        ColumnFactories.AGE)
                 .build();
     }
 }

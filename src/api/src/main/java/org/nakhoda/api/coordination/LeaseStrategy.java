@@ -1,7 +1,7 @@
 package org.nakhoda.api.coordination;
 
 import java.util.List;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
@@ -23,11 +23,11 @@ final class LeaseStrategy extends ObjectStrategy {
         JsonNode spec = lease.path("spec");
         ValueValidation.positive(spec, "leaseDurationSeconds", SPEC, errors);
         ValueValidation.notNegative(spec, "leaseTransitions", SPEC, errors);
-        String strategy = JsonTree.text(spec, "strategy");
+        String strategy = JsonTreeAccessors.text(spec, "strategy");
         if (spec.has("strategy") && !strategy.equals("OldestEmulationVersion") && strategy.indexOf('/') < 0) {
             errors.notSupported(SPEC.child("strategy"), spec.path("strategy"), List.of("OldestEmulationVersion"));
         }
-        if (!JsonTree.text(spec, "preferredHolder").isEmpty() && strategy.isEmpty()) {
+        if (!JsonTreeAccessors.text(spec, "preferredHolder").isEmpty() && strategy.isEmpty()) {
             errors.forbidden(SPEC.child("preferredHolder"), "may only be specified if `strategy` is defined");
         }
     }

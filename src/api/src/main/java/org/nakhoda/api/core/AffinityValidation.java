@@ -1,7 +1,7 @@
 package org.nakhoda.api.core;
 
 import java.util.List;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
 import org.nakhoda.api.validation.NameValidation;
@@ -29,7 +29,7 @@ public final class AffinityValidation {
             nodeSelector(node.path(REQUIRED), at.child(REQUIRED), errors);
         }
         int index = 0;
-        for (ObjectNode preferred : JsonTree.objects(node, PREFERRED)) {
+        for (ObjectNode preferred : JsonTreeAccessors.objects(node, PREFERRED)) {
             FieldPath one = at.child(PREFERRED).index(index++);
             weight(preferred, one, errors);
             nodeTerm(preferred.path("preference"), one.child("preference"), errors);
@@ -38,20 +38,20 @@ public final class AffinityValidation {
 
     /** A NodeSelector, of a pod or of a volume. */
     public static void nodeSelector(JsonNode selector, FieldPath path, FieldErrors errors) {
-        if (JsonTree.isEmpty(selector.path("nodeSelectorTerms"))) {
+        if (JsonTreeAccessors.isEmpty(selector.path("nodeSelectorTerms"))) {
             errors.required(path.child("nodeSelectorTerms"), "must have at least one node selector term");
         }
         int index = 0;
-        for (ObjectNode term : JsonTree.objects(selector, "nodeSelectorTerms")) {
+        for (ObjectNode term : JsonTreeAccessors.objects(selector, "nodeSelectorTerms")) {
             nodeTerm(term, path.child("nodeSelectorTerms").index(index++), errors);
         }
     }
 
     private static void nodeTerm(JsonNode term, FieldPath path, FieldErrors errors) {
         int index = 0;
-        for (ObjectNode expression : JsonTree.objects(term, "matchExpressions")) {
+        for (ObjectNode expression : JsonTreeAccessors.objects(term, "matchExpressions")) {
             FieldPath at = path.child("matchExpressions").index(index++);
-            String fault = NameValidation.qualified(JsonTree.text(expression, "key"));
+            String fault = NameValidation.qualified(JsonTreeAccessors.text(expression, "key"));
             if (fault != null) {
                 errors.invalid(at.child("key"), expression.path("key"), fault);
             }
@@ -59,14 +59,14 @@ public final class AffinityValidation {
             SelectorValidation.values(expression, at, errors);
         }
         index = 0;
-        for (ObjectNode field : JsonTree.objects(term, "matchFields")) {
+        for (ObjectNode field : JsonTreeAccessors.objects(term, "matchFields")) {
             nodeField(field, path.child("matchFields").index(index++), errors);
         }
     }
 
     /** Of a node's fields only its name can be asked for, and only whether it is a certain one. */
     private static void nodeField(ObjectNode field, FieldPath path, FieldErrors errors) {
-        String operator = JsonTree.text(field, "operator");
+        String operator = JsonTreeAccessors.text(field, "operator");
         if (!operator.equals("In") && !operator.equals("NotIn")) {
             errors.invalid(path.child("operator"), operator, "not a valid selector operator");
         } else if (field.path("values").size() != 1) {
@@ -74,18 +74,18 @@ public final class AffinityValidation {
                     path.child("values"),
                     "must be only one value when `operator` is 'In' or 'NotIn' for node field selector");
         }
-        if (!JsonTree.text(field, "key").equals("metadata.name")) {
-            errors.invalid(path.child("key"), JsonTree.text(field, "key"), "not a valid field selector key");
+        if (!JsonTreeAccessors.text(field, "key").equals("metadata.name")) {
+            errors.invalid(path.child("key"), JsonTreeAccessors.text(field, "key"), "not a valid field selector key");
         }
     }
 
     private static void pods(JsonNode affinity, FieldPath path, FieldErrors errors) {
         int index = 0;
-        for (ObjectNode term : JsonTree.objects(affinity, REQUIRED)) {
+        for (ObjectNode term : JsonTreeAccessors.objects(affinity, REQUIRED)) {
             podTerm(term, path.child(REQUIRED).index(index++), errors);
         }
         index = 0;
-        for (ObjectNode preferred : JsonTree.objects(affinity, PREFERRED)) {
+        for (ObjectNode preferred : JsonTreeAccessors.objects(affinity, PREFERRED)) {
             FieldPath at = path.child(PREFERRED).index(index++);
             weight(preferred, at, errors);
             podTerm(preferred.path("podAffinityTerm"), at.child("podAffinityTerm"), errors);
@@ -96,14 +96,14 @@ public final class AffinityValidation {
         SelectorValidation.selector(term.path("labelSelector"), path.child("labelSelector"), errors);
         SelectorValidation.selector(term.path("namespaceSelector"), path.child("namespaceSelector"), errors);
         ValueValidation.required(term, "topologyKey", path, errors);
-        String fault = NameValidation.qualified(JsonTree.text(term, "topologyKey"));
+        String fault = NameValidation.qualified(JsonTreeAccessors.text(term, "topologyKey"));
         if (fault != null) {
             errors.invalid(path.child("topologyKey"), term.path("topologyKey"), fault);
         }
     }
 
     private static void weight(JsonNode preferred, FieldPath path, FieldErrors errors) {
-        long weight = JsonTree.number(preferred, "weight", 0);
+        long weight = JsonTreeAccessors.number(preferred, "weight", 0);
         if (weight < 1 || weight > 100) {
             errors.invalid(path.child("weight"), preferred.path("weight"), "must be in the range 1-100");
         }

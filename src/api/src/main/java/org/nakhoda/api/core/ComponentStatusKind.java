@@ -1,7 +1,7 @@
 package org.nakhoda.api.core;
 
-import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.ColumnFactories;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.catalogue.Scope;
@@ -23,13 +23,13 @@ public final class ComponentStatusKind {
                 .schema(BuiltinSchemas.of("io.k8s.api.core.v1.ComponentStatus"))
                 .strategy(new ObjectStrategy(Scope.CLUSTER, ObjectStrategy.Shape.PLAIN, NameValidation::subdomain))
                 .columns(
-                        Columns.NAME,
-                        Columns.text(
+                        ColumnFactories.NAME,
+                        ColumnFactories.text(
                                 "Status",
                                 "Healthy or Unhealthy",
                                 o -> health(o).equals("True") ? "Healthy" : "Unhealthy"),
-                        Columns.text("Message", "Health check message", o -> of(o, "message")),
-                        Columns.text("Error", "Health check error", o -> of(o, "error")))
+                        ColumnFactories.text("Message", "Health check message", o -> of(o, "message")),
+                        ColumnFactories.text("Error", "Health check error", o -> of(o, "error")))
                 .build();
     }
 
@@ -38,9 +38,9 @@ public final class ComponentStatusKind {
     }
 
     private static String of(ObjectNode component, String field) {
-        for (ObjectNode condition : JsonTree.objects(component, "conditions")) {
-            if (JsonTree.text(condition, "type").equals("Healthy")) {
-                return JsonTree.text(condition, field);
+        for (ObjectNode condition : JsonTreeAccessors.objects(component, "conditions")) {
+            if (JsonTreeAccessors.text(condition, "type").equals("Healthy")) {
+                return JsonTreeAccessors.text(condition, field);
             }
         }
         return "";

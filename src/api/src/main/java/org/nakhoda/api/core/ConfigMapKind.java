@@ -1,6 +1,6 @@
 package org.nakhoda.api.core;
 
-import org.nakhoda.api.catalogue.Columns;
+import org.nakhoda.api.catalogue.ColumnFactories;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.schema.BuiltinSchemas;
 
@@ -15,14 +15,14 @@ public final class ConfigMapKind {
                 .schema(BuiltinSchemas.of("io.k8s.api.core.v1.ConfigMap"))
                 .strategy(new DataStrategy())
                 .columns(
-                        Columns.NAME,
-                        Columns.number(
+                        ColumnFactories.NAME,
+                        ColumnFactories.number(
                                         "Data",
                                         "Number of entries",
                                         o -> o.path("data").size()
                                                 + o.path("binaryData").size())
                                 .as("string"),
-                        Columns.AGE)
+                        ColumnFactories.AGE)
                 .build();
     }
 }

@@ -2,7 +2,7 @@ package org.nakhoda.api.core;
 
 import java.util.Map;
 import java.util.regex.Pattern;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -15,16 +15,17 @@ final class ContainerDefaults {
     private ContainerDefaults() {}
 
     static void apply(ObjectNode container) {
-        JsonTree.defaultText(container, "imagePullPolicy", pullPolicy(JsonTree.text(container, "image")));
-        JsonTree.defaultText(container, "terminationMessagePath", "/dev/termination-log");
-        JsonTree.defaultText(container, "terminationMessagePolicy", "File");
-        ObjectNode resources = JsonTree.child(container, "resources");
-        ResourceValidation.roundUp(resources.path("limits"));
-        ResourceValidation.roundUp(resources.path("requests"));
-        for (ObjectNode port : JsonTree.objects(container, "ports")) {
-            JsonTree.defaultText(port, "protocol", "TCP");
+        JsonTreeAccessors.defaultText(
+                container, "imagePullPolicy", pullPolicy(JsonTreeAccessors.text(container, "image")));
+        JsonTreeAccessors.defaultText(container, "terminationMessagePath", "/dev/termination-log");
+        JsonTreeAccessors.defaultText(container, "terminationMessagePolicy", "File");
+        ObjectNode resources = JsonTreeAccessors.child(container, "resources");
+        ResourceRequirementsValidation.roundUp(resources.path("limits"));
+        ResourceRequirementsValidation.roundUp(resources.path("requests"));
+        for (ObjectNode port : JsonTreeAccessors.objects(container, "ports")) {
+            JsonTreeAccessors.defaultText(port, "protocol", "TCP");
         }
-        for (ObjectNode variable : JsonTree.objects(container, "env")) {
+        for (ObjectNode variable : JsonTreeAccessors.objects(container, "env")) {
             fieldReference(variable.path("valueFrom"));
         }
         probe(container, "livenessProbe");
@@ -34,8 +35,8 @@ final class ContainerDefaults {
         handler(lifecycle.path("postStart"));
         handler(lifecycle.path("preStop"));
         JsonNode security = container.path("securityContext");
-        if (security instanceof ObjectNode context && !JsonTree.absent(context, "procMount")) {
-            JsonTree.defaultChoice(context, "procMount", "Default");
+        if (security instanceof ObjectNode context && !JsonTreeAccessors.absent(context, "procMount")) {
+            JsonTreeAccessors.defaultChoice(context, "procMount", "Default");
         }
     }
 
@@ -44,7 +45,7 @@ final class ContainerDefaults {
         if (container.path("resources") instanceof ObjectNode resources
                 && resources.path("limits") instanceof ObjectNode limits
                 && !limits.isEmpty()) {
-            ObjectNode requests = JsonTree.child(resources, "requests");
+            ObjectNode requests = JsonTreeAccessors.child(resources, "requests");
             for (Map.Entry<String, JsonNode> limit : limits.properties()) {
                 if (!requests.has(limit.getKey())) {
                     requests.set(limit.getKey(), limit.getValue());
@@ -55,8 +56,8 @@ final class ContainerDefaults {
 
     /** On the host's network a container's ports are the host's ports. */
     static void hostPorts(ObjectNode container) {
-        for (ObjectNode port : JsonTree.objects(container, "ports")) {
-            JsonTree.defaultNonZero(port, "hostPort", JsonTree.number(port, "containerPort", 0));
+        for (ObjectNode port : JsonTreeAccessors.objects(container, "ports")) {
+            JsonTreeAccessors.defaultNonZero(port, "hostPort", JsonTreeAccessors.number(port, "containerPort", 0));
         }
     }
 
@@ -73,18 +74,18 @@ final class ContainerDefaults {
 
     static void fieldReference(JsonNode source) {
         if (source.path("fieldRef") instanceof ObjectNode reference) {
-            JsonTree.defaultText(reference, "apiVersion", "v1");
+            JsonTreeAccessors.defaultText(reference, "apiVersion", "v1");
         }
     }
 
     private static void probe(ObjectNode container, String field) {
         if (container.get(field) instanceof ObjectNode probe) {
-            JsonTree.defaultNonZero(probe, "timeoutSeconds", 1);
-            JsonTree.defaultNonZero(probe, "periodSeconds", 10);
-            JsonTree.defaultNonZero(probe, "successThreshold", 1);
-            JsonTree.defaultNonZero(probe, "failureThreshold", 3);
+            JsonTreeAccessors.defaultNonZero(probe, "timeoutSeconds", 1);
+            JsonTreeAccessors.defaultNonZero(probe, "periodSeconds", 10);
+            JsonTreeAccessors.defaultNonZero(probe, "successThreshold", 1);
+            JsonTreeAccessors.defaultNonZero(probe, "failureThreshold", 3);
             handler(probe);
-            if (probe.get("grpc") instanceof ObjectNode grpc && JsonTree.absent(grpc, "service")) {
+            if (probe.get("grpc") instanceof ObjectNode grpc && JsonTreeAccessors.absent(grpc, "service")) {
                 grpc.put("service", "");
             }
         }
@@ -92,8 +93,8 @@ final class ContainerDefaults {
 
     private static void handler(JsonNode handler) {
         if (handler.path("httpGet") instanceof ObjectNode httpGet) {
-            JsonTree.defaultText(httpGet, "path", "/");
-            JsonTree.defaultText(httpGet, "scheme", "HTTP");
+            JsonTreeAccessors.defaultText(httpGet, "path", "/");
+            JsonTreeAccessors.defaultText(httpGet, "scheme", "HTTP");
         }
     }
 }

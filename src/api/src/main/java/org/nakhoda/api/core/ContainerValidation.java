@@ -4,7 +4,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
 import org.nakhoda.api.validation.NameValidation;
@@ -20,7 +20,7 @@ final class ContainerValidation {
     private static final int MOST_RULES = 20;
     private static final int MOST_EXIT_CODES = 255;
     private final EnvValidation env;
-    private final MountValidation mounts;
+    private final VolumeMountValidation mounts;
     private final long gracePeriod;
     private final FieldErrors errors;
 
@@ -31,7 +31,7 @@ final class ContainerValidation {
     ContainerValidation(Map<String, JsonNode> volumes, long gracePeriod, FieldErrors errors) {
         this.gracePeriod = gracePeriod;
         this.env = new EnvValidation(volumes, errors);
-        this.mounts = new MountValidation(volumes, errors);
+        this.mounts = new VolumeMountValidation(volumes, errors);
         this.errors = errors;
     }
 
@@ -44,7 +44,7 @@ final class ContainerValidation {
         env.variables(container.path("env"), path.child("env"));
         env.envFrom(container.path("envFrom"), path.child("envFrom"));
         mounts.validate(container, path);
-        ResourceValidation.requirements(container.path("resources"), path.child("resources"), errors);
+        ResourceRequirementsValidation.requirements(container.path("resources"), path.child("resources"), errors);
         if (probes) {
             ProbeValidation.probe(container, "livenessProbe", path, errors);
             ProbeValidation.probe(container, "readinessProbe", path, errors);
@@ -58,7 +58,7 @@ final class ContainerValidation {
                 }
             }
         }
-        SecurityValidation.container(container.path("securityContext"), path.child("securityContext"), errors);
+        SecurityContextValidation.container(container.path("securityContext"), path.child("securityContext"), errors);
         resizing(container.path("resizePolicy"), path.child("resizePolicy"));
     }
 
@@ -91,14 +91,14 @@ final class ContainerValidation {
 
     /** One that is left out counts as empty. */
     private void choice(JsonNode parent, String field, List<String> supported, FieldPath path) {
-        String value = JsonTree.text(parent, field);
+        String value = JsonTreeAccessors.text(parent, field);
         if (!supported.contains(value)) {
             errors.notSupported(path.child(field), StringNode.valueOf(value), supported);
         }
     }
 
     private void image(ObjectNode container, FieldPath path) {
-        String image = JsonTree.text(container, "image");
+        String image = JsonTreeAccessors.text(container, "image");
         if (image.isEmpty()) {
             errors.required(path.child("image"), "");
         } else if (!image.strip().equals(image)) {
@@ -111,7 +111,7 @@ final class ContainerValidation {
         int index = 0;
         for (JsonNode port : ports) {
             FieldPath at = path.index(index++);
-            String name = JsonTree.text(port, "name");
+            String name = JsonTreeAccessors.text(port, "name");
             if (!name.isEmpty()) {
                 String fault = NameValidation.portName(name);
                 if (fault != null) {
@@ -120,12 +120,12 @@ final class ContainerValidation {
                     errors.duplicate(at.child("name"), port.path("name"));
                 }
             }
-            if (JsonTree.number(port, "containerPort", 0) == 0) {
+            if (JsonTreeAccessors.number(port, "containerPort", 0) == 0) {
                 errors.required(at.child("containerPort"), "");
             } else {
                 ValueValidation.port(port.path("containerPort"), at.child("containerPort"), errors);
             }
-            if (JsonTree.number(port, "hostPort", 0) != 0) {
+            if (JsonTreeAccessors.number(port, "hostPort", 0) != 0) {
                 ValueValidation.port(port.path("hostPort"), at.child("hostPort"), errors);
             }
             ValueValidation.oneOf(port, "protocol", PROTOCOLS, at, errors);
@@ -141,7 +141,7 @@ final class ContainerValidation {
             if (ValueValidation.required(policy, "resourceName", at, errors)) {
                 ValueValidation.oneOf(policy, "resourceName", List.of("cpu", "memory"), at, errors);
             }
-            if (!resources.add(JsonTree.text(policy, "resourceName"))) {
+            if (!resources.add(JsonTreeAccessors.text(policy, "resourceName"))) {
                 errors.duplicate(at, policy.path("resourceName"));
             }
             if (ValueValidation.required(policy, "restartPolicy", at, errors)) {

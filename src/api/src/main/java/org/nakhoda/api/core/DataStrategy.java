@@ -1,7 +1,7 @@
 package org.nakhoda.api.core;
 
 import java.util.Map;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
@@ -57,11 +57,11 @@ class DataStrategy extends ObjectStrategy {
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
         super.validateUpdate(object, old, errors);
-        if (!JsonTree.flag(old, "immutable")) {
+        if (!JsonTreeAccessors.flag(old, "immutable")) {
             return;
         }
         String rule = "field is immutable when `immutable` is set";
-        if (!JsonTree.flag(object, "immutable")) {
+        if (!JsonTreeAccessors.flag(object, "immutable")) {
             errors.forbidden("immutable", rule);
         }
         for (String field : new String[] {"data", "binaryData"}) {

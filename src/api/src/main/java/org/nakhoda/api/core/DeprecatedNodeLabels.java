@@ -3,7 +3,7 @@ package org.nakhoda.api.core;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.validation.FieldPath;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -43,8 +43,8 @@ public final class DeprecatedNodeLabels {
     public static List<String> ofExpressions(JsonNode expressions, FieldPath path) {
         List<String> warnings = new ArrayList<>(0);
         int index = 0;
-        for (ObjectNode expression : JsonTree.objects(expressions)) {
-            String key = JsonTree.text(expression, "key");
+        for (ObjectNode expression : JsonTreeAccessors.objects(expressions)) {
+            String key = JsonTreeAccessors.text(expression, "key");
             if (deprecation(key) != null) {
                 warnings.add(path.index(index).child("key") + ": " + key + " is " + deprecation(key));
             }

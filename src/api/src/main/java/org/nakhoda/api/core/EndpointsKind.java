@@ -1,6 +1,6 @@
 package org.nakhoda.api.core;
 
-import org.nakhoda.api.catalogue.Columns;
+import org.nakhoda.api.catalogue.ColumnFactories;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.discovery.EndpointColumns;
 import org.nakhoda.api.schema.BuiltinSchemas;
@@ -18,9 +18,9 @@ public final class EndpointsKind {
                 .schema(BuiltinSchemas.of("io.k8s.api.core.v1.Endpoints"))
                 .strategy(new EndpointsStrategy())
                 .columns(
-                        Columns.NAME,
-                        Columns.text("Endpoints", "Addresses and ports", EndpointColumns::endpoints),
-                        Columns.AGE)
+                        ColumnFactories.NAME,
+                        ColumnFactories.text("Endpoints", "Addresses and ports", EndpointColumns::endpoints),
+                        ColumnFactories.AGE)
                 .build();
     }
 }

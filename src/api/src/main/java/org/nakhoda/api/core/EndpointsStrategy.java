@@ -1,7 +1,7 @@
 package org.nakhoda.api.core;
 
 import java.util.List;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
@@ -18,9 +18,9 @@ final class EndpointsStrategy extends ObjectStrategy {
 
     @Override
     public void setDefaults(ObjectNode endpoints) {
-        for (ObjectNode subset : JsonTree.objects(endpoints, "subsets")) {
-            for (ObjectNode port : JsonTree.objects(subset, "ports")) {
-                JsonTree.defaultText(port, "protocol", "TCP");
+        for (ObjectNode subset : JsonTreeAccessors.objects(endpoints, "subsets")) {
+            for (ObjectNode port : JsonTreeAccessors.objects(subset, "ports")) {
+                JsonTreeAccessors.defaultText(port, "protocol", "TCP");
             }
         }
     }
@@ -29,16 +29,17 @@ final class EndpointsStrategy extends ObjectStrategy {
     public void validate(ObjectNode endpoints, FieldErrors errors) {
         super.validate(endpoints, errors);
         int subsets = 0;
-        for (ObjectNode subset : JsonTree.objects(endpoints, "subsets")) {
+        for (ObjectNode subset : JsonTreeAccessors.objects(endpoints, "subsets")) {
             FieldPath path = FieldPath.of("subsets").index(subsets++);
-            if (JsonTree.isEmpty(subset.path("addresses")) && JsonTree.isEmpty(subset.path("notReadyAddresses"))) {
+            if (JsonTreeAccessors.isEmpty(subset.path("addresses"))
+                    && JsonTreeAccessors.isEmpty(subset.path("notReadyAddresses"))) {
                 errors.required(path, "must specify `addresses` or `notReadyAddresses`");
             }
             for (String list : List.of("addresses", "notReadyAddresses")) {
                 int index = 0;
-                for (ObjectNode address : JsonTree.objects(subset, list)) {
+                for (ObjectNode address : JsonTreeAccessors.objects(subset, list)) {
                     FieldPath at = path.child(list).index(index++);
-                    IpFieldValidation.address(JsonTree.text(address, "ip"), at.child("ip"), errors)
+                    IpFieldValidation.address(JsonTreeAccessors.text(address, "ip"), at.child("ip"), errors)
                             .filter(ip -> !IpFieldValidation.ofTheApiServer(endpoints))
                             .ifPresent(ip -> IpFieldValidation.reachable(ip, at.child("ip"), errors));
                     name(address, "hostname", NameValidation::label, at, errors);
@@ -46,9 +47,9 @@ final class EndpointsStrategy extends ObjectStrategy {
                 }
             }
             int index = 0;
-            for (ObjectNode port : JsonTree.objects(subset, "ports")) {
+            for (ObjectNode port : JsonTreeAccessors.objects(subset, "ports")) {
                 FieldPath at = path.child("ports").index(index++);
-                String name = JsonTree.text(port, "name");
+                String name = JsonTreeAccessors.text(port, "name");
                 if (!name.isEmpty() && NameValidation.label(name) != null) {
                     errors.invalid(at.child("name"), name, NameValidation.label(name));
                 } else if (name.isEmpty() && subset.path("ports").size() > 1) {
@@ -63,7 +64,7 @@ final class EndpointsStrategy extends ObjectStrategy {
 
     private static void name(
             ObjectNode holder, String field, NameValidation.Rule rule, FieldPath path, FieldErrors errors) {
-        String name = JsonTree.text(holder, field);
+        String name = JsonTreeAccessors.text(holder, field);
         String fault = holder.has(field) ? rule.fault(name) : null;
         if (fault != null) {
             errors.invalid(path.child(field), name, fault);

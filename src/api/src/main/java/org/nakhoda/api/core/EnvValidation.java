@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
 import org.nakhoda.api.validation.NameValidation;
@@ -66,7 +66,7 @@ final class EnvValidation {
         int index = 0;
         for (JsonNode variable : variables) {
             FieldPath at = path.index(index++);
-            String name = JsonTree.text(variable, "name");
+            String name = JsonTreeAccessors.text(variable, "name");
             if (name.isEmpty()) {
                 errors.required(at.child("name"), "");
             } else {
@@ -90,7 +90,7 @@ final class EnvValidation {
                     "",
                     "must specify one of: `fieldRef`, `resourceFieldRef`, `configMapKeyRef`, `secretKeyRef` or "
                             + "`fileKeyRef`");
-        } else if (!JsonTree.text(variable, "value").isEmpty()) {
+        } else if (!JsonTreeAccessors.text(variable, "value").isEmpty()) {
             errors.invalid(path, "", "may not be specified when `value` is not empty");
         } else if (given > 1) {
             errors.invalid(path, "", "may not have more than one field specified at a time");
@@ -109,13 +109,13 @@ final class EnvValidation {
 
     private void file(JsonNode reference, FieldPath path) {
         if (ValueValidation.required(reference, "key", path, errors)) {
-            String fault = NameValidation.envVar(JsonTree.text(reference, "key"));
+            String fault = NameValidation.envVar(JsonTreeAccessors.text(reference, "key"));
             if (fault != null) {
                 errors.invalid(path.child("key"), reference.path("key"), fault);
             }
         }
         if (ValueValidation.required(reference, "volumeName", path, errors)) {
-            JsonNode volume = volumes.get(JsonTree.text(reference, "volumeName"));
+            JsonNode volume = volumes.get(JsonTreeAccessors.text(reference, "volumeName"));
             if (volume == null) {
                 errors.notFound(path.child("volumeName"), reference.path("volumeName"));
             } else if (!volume.has("emptyDir")) {
@@ -126,18 +126,18 @@ final class EnvValidation {
             }
         }
         if (ValueValidation.required(reference, "path", path, errors)
-                && List.of(JsonTree.text(reference, "path").split("/")).contains("..")) {
+                && List.of(JsonTreeAccessors.text(reference, "path").split("/")).contains("..")) {
             errors.invalid(path.child("path"), reference.path("path"), "must not contain '..'");
         }
     }
 
     private void key(JsonNode reference, FieldPath path) {
-        String fault = NameValidation.subdomain(JsonTree.text(reference, "name"));
+        String fault = NameValidation.subdomain(JsonTreeAccessors.text(reference, "name"));
         if (fault != null) {
-            errors.invalid(path.child("name"), JsonTree.text(reference, "name"), fault);
+            errors.invalid(path.child("name"), JsonTreeAccessors.text(reference, "name"), fault);
         }
         if (ValueValidation.required(reference, "key", path, errors)) {
-            String badKey = NameValidation.configKey(JsonTree.text(reference, "key"));
+            String badKey = NameValidation.configKey(JsonTreeAccessors.text(reference, "key"));
             if (badKey != null) {
                 errors.invalid(path.child("key"), reference.path("key"), badKey);
             }
@@ -157,7 +157,7 @@ final class EnvValidation {
         if (!ValueValidation.required(reference, "fieldPath", path, errors)) {
             return;
         }
-        String field = JsonTree.text(reference, "fieldPath");
+        String field = JsonTreeAccessors.text(reference, "fieldPath");
         var entry = ENTRY.matcher(field);
         if (entry.matches()) {
             String key = entry.group(2);
@@ -176,7 +176,7 @@ final class EnvValidation {
     /** An amount of a container's resources. */
     static void resource(JsonNode reference, FieldPath path, FieldErrors errors) {
         if (reference.isObject() && ValueValidation.required(reference, "resource", path, errors)) {
-            String name = JsonTree.text(reference, "resource");
+            String name = JsonTreeAccessors.text(reference, "resource");
             boolean pages = name.startsWith("limits.hugepages-") || name.startsWith("requests.hugepages-");
             if (!pages && !RESOURCES.contains(name)) {
                 errors.notSupported(path.child("resource"), reference.path("resource"), RESOURCES);
@@ -188,7 +188,7 @@ final class EnvValidation {
         int index = 0;
         for (JsonNode source : sources) {
             FieldPath at = path.index(index++);
-            String prefix = JsonTree.text(source, "prefix");
+            String prefix = JsonTreeAccessors.text(source, "prefix");
             if (!prefix.isEmpty() && NameValidation.envVar(prefix) != null) {
                 errors.invalid(at.child("prefix"), prefix, NameValidation.envVar(prefix));
             }
@@ -204,7 +204,7 @@ final class EnvValidation {
             } else {
                 String reference = configMap ? "configMapRef" : "secretRef";
                 if (ValueValidation.required(source.path(reference), "name", at.child(reference), errors)) {
-                    String name = JsonTree.text(source.path(reference), "name");
+                    String name = JsonTreeAccessors.text(source.path(reference), "name");
                     String fault = NameValidation.subdomain(name);
                     if (fault != null) {
                         errors.invalid(at.child(reference, "name"), name, fault);

@@ -1,6 +1,6 @@
 package org.nakhoda.api.core;
 
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.schema.BuiltinSchemas;
 import tools.jackson.databind.node.ObjectNode;
@@ -17,24 +17,28 @@ public final class EventKind {
                 .schema(BuiltinSchemas.of("io.k8s.api.core.v1.Event"))
                 .strategy(new EventStrategy())
                 .columns(EventColumns.columns())
-                .selectable("involvedObject.kind", o -> JsonTree.text(o.path("involvedObject"), "kind"))
-                .selectable("involvedObject.namespace", o -> JsonTree.text(o.path("involvedObject"), "namespace"))
-                .selectable("involvedObject.name", o -> JsonTree.text(o.path("involvedObject"), "name"))
-                .selectable("involvedObject.uid", o -> JsonTree.text(o.path("involvedObject"), "uid"))
-                .selectable("involvedObject.apiVersion", o -> JsonTree.text(o.path("involvedObject"), "apiVersion"))
+                .selectable("involvedObject.kind", o -> JsonTreeAccessors.text(o.path("involvedObject"), "kind"))
+                .selectable(
+                        "involvedObject.namespace", o -> JsonTreeAccessors.text(o.path("involvedObject"), "namespace"))
+                .selectable("involvedObject.name", o -> JsonTreeAccessors.text(o.path("involvedObject"), "name"))
+                .selectable("involvedObject.uid", o -> JsonTreeAccessors.text(o.path("involvedObject"), "uid"))
+                .selectable(
+                        "involvedObject.apiVersion",
+                        o -> JsonTreeAccessors.text(o.path("involvedObject"), "apiVersion"))
                 .selectable(
                         "involvedObject.resourceVersion",
-                        o -> JsonTree.text(o.path("involvedObject"), "resourceVersion"))
-                .selectable("involvedObject.fieldPath", o -> JsonTree.text(o.path("involvedObject"), "fieldPath"))
-                .selectable("reason", o -> JsonTree.text(o, "reason"))
-                .selectable("type", o -> JsonTree.text(o, "type"))
-                .selectable("reportingComponent", o -> JsonTree.text(o, "reportingComponent"))
+                        o -> JsonTreeAccessors.text(o.path("involvedObject"), "resourceVersion"))
+                .selectable(
+                        "involvedObject.fieldPath", o -> JsonTreeAccessors.text(o.path("involvedObject"), "fieldPath"))
+                .selectable("reason", o -> JsonTreeAccessors.text(o, "reason"))
+                .selectable("type", o -> JsonTreeAccessors.text(o, "type"))
+                .selectable("reportingComponent", o -> JsonTreeAccessors.text(o, "reportingComponent"))
                 .selectable("source", EventKind::source)
                 .build();
     }
 
     private static String source(ObjectNode event) {
-        String component = JsonTree.text(event.path("source"), "component");
-        return component.isEmpty() ? JsonTree.text(event, "reportingComponent") : component;
+        String component = JsonTreeAccessors.text(event.path("source"), "component");
+        return component.isEmpty() ? JsonTreeAccessors.text(event, "reportingComponent") : component;
     }
 }

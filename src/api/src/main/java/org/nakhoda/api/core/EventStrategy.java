@@ -1,6 +1,6 @@
 package org.nakhoda.api.core;
 
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
 import org.nakhoda.api.validation.FieldErrors;
@@ -25,16 +25,16 @@ final class EventStrategy extends ObjectStrategy {
     /** What the older shape always shows. */
     @Override
     public void setDefaults(ObjectNode event) {
-        JsonTree.child(event, "source");
-        JsonTree.defaultText(event, "reportingComponent", "");
-        JsonTree.defaultText(event, "reportingInstance", "");
+        JsonTreeAccessors.child(event, "source");
+        JsonTreeAccessors.defaultText(event, "reportingComponent", "");
+        JsonTreeAccessors.defaultText(event, "reportingInstance", "");
     }
 
     @Override
     public void validate(ObjectNode event, FieldErrors errors) {
         super.validate(event, errors);
-        String namespace = JsonTree.text(event, "metadata", "namespace");
-        String involved = JsonTree.text(event, "involvedObject", "namespace");
+        String namespace = JsonTreeAccessors.text(event, "metadata", "namespace");
+        String involved = JsonTreeAccessors.text(event, "involvedObject", "namespace");
         if (involved.isEmpty()
                 ? !namespace.equals("default") && !clusterWide(event, namespace)
                 : !involved.equals(namespace)) {
@@ -45,6 +45,6 @@ final class EventStrategy extends ObjectStrategy {
     /** Events about objects without a namespace also come from agents that write into kube-system. */
     private static boolean clusterWide(ObjectNode event, String namespace) {
         return namespace.equals("kube-system")
-                || JsonTree.text(event, "involvedObject", "kind").isEmpty();
+                || JsonTreeAccessors.text(event, "involvedObject", "kind").isEmpty();
     }
 }

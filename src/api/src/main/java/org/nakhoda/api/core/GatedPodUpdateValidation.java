@@ -1,7 +1,7 @@
 package org.nakhoda.api.core;
 
 import java.util.Map;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
 import org.nakhoda.api.validation.ValueValidation;
@@ -17,7 +17,7 @@ final class GatedPodUpdateValidation {
     private GatedPodUpdateValidation() {}
 
     static void validate(JsonNode spec, JsonNode before, FieldErrors errors) {
-        if (!JsonTree.contains(spec.path("nodeSelector"), before.path("nodeSelector"))) {
+        if (!JsonTreeAccessors.contains(spec.path("nodeSelector"), before.path("nodeSelector"))) {
             errors.invalid(
                     SPEC.child("nodeSelector"),
                     spec.path("nodeSelector").isMissingNode() ? null : spec.path("nodeSelector"),
@@ -25,7 +25,7 @@ final class GatedPodUpdateValidation {
         }
         JsonNode now = required(spec);
         JsonNode was = required(before);
-        if (JsonTree.isEmpty(was) || now.equals(was)) {
+        if (JsonTreeAccessors.isEmpty(was) || now.equals(was)) {
             return;
         }
         FieldPath path = AFFINITY.child(REQUIRED, "nodeSelectorTerms");
@@ -70,7 +70,7 @@ final class GatedPodUpdateValidation {
     static void takeBack(ObjectNode spec, ObjectNode before) {
         JsonNode node = before.path("affinity").path("nodeAffinity");
         if (node.isObject()) {
-            JsonTree.child(spec, "affinity").set("nodeAffinity", node);
+            JsonTreeAccessors.child(spec, "affinity").set("nodeAffinity", node);
         } else if (spec.get("affinity") instanceof ObjectNode affinity) {
             affinity.remove("nodeAffinity");
             if (affinity.isEmpty() && !before.has("affinity")) {

@@ -5,7 +5,7 @@ import java.math.MathContext;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
@@ -31,7 +31,7 @@ final class LimitRangeItemValidation {
             resources.addAll(limit.path(field).propertyNames());
         }
         LimitRangeItemValidation order = new LimitRangeItemValidation(limit, path, errors);
-        boolean pod = JsonTree.text(limit, "type").equals("Pod");
+        boolean pod = JsonTreeAccessors.text(limit, "type").equals("Pod");
         for (String resource : resources) {
             order.atMost("min", "min", "max", resource);
             if (!pod) {
@@ -46,7 +46,7 @@ final class LimitRangeItemValidation {
     }
 
     private Quantity amount(String field, String resource) {
-        return ResourceValidation.quantity(limit.path(field).path(resource));
+        return ResourceRequirementsValidation.quantity(limit.path(field).path(resource));
     }
 
     private void atMost(String blamed, String smaller, String larger, String resource) {

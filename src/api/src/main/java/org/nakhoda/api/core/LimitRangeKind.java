@@ -1,7 +1,7 @@
 package org.nakhoda.api.core;
 
-import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.ColumnFactories;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.schema.BuiltinSchemas;
 
@@ -17,11 +17,11 @@ public final class LimitRangeKind {
                 .schema(BuiltinSchemas.of("io.k8s.api.core.v1.LimitRange"))
                 .strategy(new LimitRangeStrategy())
                 .columns(
-                        Columns.NAME,
-                        Columns.text(
+                        ColumnFactories.NAME,
+                        ColumnFactories.text(
                                         "Created At",
                                         "Time of creation",
-                                        o -> JsonTree.text(o, "metadata", "creationTimestamp"))
+                                        o -> JsonTreeAccessors.text(o, "metadata", "creationTimestamp"))
                                 .as("date"))
                 .build();
     }

@@ -4,7 +4,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
@@ -24,9 +24,9 @@ final class LimitRangeStrategy extends ObjectStrategy {
 
     @Override
     public void setDefaults(ObjectNode range) {
-        for (ObjectNode limit : JsonTree.objects(range.path("spec"), "limits")) {
-            LimitRangeItemValidation.FIELDS.forEach(field -> ResourceValidation.roundUp(limit.path(field)));
-            if (JsonTree.text(limit, "type").equals("Container")) {
+        for (ObjectNode limit : JsonTreeAccessors.objects(range.path("spec"), "limits")) {
+            LimitRangeItemValidation.FIELDS.forEach(field -> ResourceRequirementsValidation.roundUp(limit.path(field)));
+            if (JsonTreeAccessors.text(limit, "type").equals("Container")) {
                 fill(limit, "max", "default");
                 fill(limit, "default", "defaultRequest");
                 fill(limit, "min", "defaultRequest");
@@ -36,7 +36,7 @@ final class LimitRangeStrategy extends ObjectStrategy {
 
     private static void fill(ObjectNode limit, String from, String to) {
         for (Map.Entry<String, JsonNode> amount : limit.path(from).properties()) {
-            ObjectNode target = JsonTree.child(limit, to);
+            ObjectNode target = JsonTreeAccessors.child(limit, to);
             if (!target.has(amount.getKey())) {
                 target.set(amount.getKey(), amount.getValue());
             }
@@ -48,7 +48,7 @@ final class LimitRangeStrategy extends ObjectStrategy {
         super.validate(range, errors);
         int index = 0;
         Set<String> types = new HashSet<>();
-        for (ObjectNode limit : JsonTree.objects(range.path("spec"), "limits")) {
+        for (ObjectNode limit : JsonTreeAccessors.objects(range.path("spec"), "limits")) {
             FieldPath at = LIMITS.index(index++);
             type(limit, types, at, errors);
             names(limit, at, errors);
@@ -57,10 +57,12 @@ final class LimitRangeStrategy extends ObjectStrategy {
     }
 
     private static void names(ObjectNode limit, FieldPath path, FieldErrors errors) {
-        boolean runs = List.of("Container", "Pod").contains(JsonTree.text(limit, "type"));
+        boolean runs = List.of("Container", "Pod").contains(JsonTreeAccessors.text(limit, "type"));
         for (String field : LimitRangeItemValidation.FIELDS) {
             for (String name : limit.path(field).propertyNames()) {
-                String fault = runs ? ResourceValidation.containerFault(name) : QuotaResourceNames.quotaFault(name);
+                String fault = runs
+                        ? ResourceRequirementsValidation.containerFault(name)
+                        : QuotaResourceNames.quotaFault(name);
                 if (fault != null) {
                     errors.invalid(path.child(field).key(name), name, fault);
                 }
@@ -69,7 +71,7 @@ final class LimitRangeStrategy extends ObjectStrategy {
     }
 
     private static void type(ObjectNode limit, Set<String> types, FieldPath path, FieldErrors errors) {
-        String type = JsonTree.text(limit, "type");
+        String type = JsonTreeAccessors.text(limit, "type");
         String fault = NameValidation.qualified(type);
         if (fault == null && type.indexOf('/') < 0 && !TYPES.contains(type)) {
             fault = "must be a standard limit type or fully qualified";
@@ -82,7 +84,7 @@ final class LimitRangeStrategy extends ObjectStrategy {
         }
         if (type.equals("Pod")) {
             for (String field : List.of("default", "defaultRequest")) {
-                if (!JsonTree.isEmpty(limit.path(field))) {
+                if (!JsonTreeAccessors.isEmpty(limit.path(field))) {
                     errors.forbidden(path.child(field), "may not be specified when `type` is 'Pod'");
                 }
             }

@@ -2,7 +2,7 @@ package org.nakhoda.api.core;
 
 import java.util.List;
 import java.util.TreeSet;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.validation.AddressValidation;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
@@ -21,9 +21,9 @@ public final class LoadBalancerStatus {
     /** The addresses and names, sorted, each once. */
     public static String shown(JsonNode object) {
         TreeSet<String> shown = new TreeSet<>();
-        for (ObjectNode one : JsonTree.objects(object.path("status").path("loadBalancer"), "ingress")) {
-            String ip = JsonTree.text(one, "ip");
-            String name = ip.isEmpty() ? JsonTree.text(one, "hostname") : ip;
+        for (ObjectNode one : JsonTreeAccessors.objects(object.path("status").path("loadBalancer"), "ingress")) {
+            String ip = JsonTreeAccessors.text(one, "ip");
+            String name = ip.isEmpty() ? JsonTreeAccessors.text(one, "hostname") : ip;
             if (!name.isEmpty()) {
                 shown.add(name);
             }
@@ -38,9 +38,9 @@ public final class LoadBalancerStatus {
 
     private static void validate(JsonNode object, FieldErrors errors) {
         int index = 0;
-        for (ObjectNode one : JsonTree.objects(object.path("status").path("loadBalancer"), "ingress")) {
+        for (ObjectNode one : JsonTreeAccessors.objects(object.path("status").path("loadBalancer"), "ingress")) {
             FieldPath at = INGRESS.index(index++);
-            String ip = JsonTree.text(one, "ip");
+            String ip = JsonTreeAccessors.text(one, "ip");
             if (!ip.isEmpty()) {
                 IpFieldValidation.address(ip, at.child("ip"), errors);
             }
@@ -48,7 +48,7 @@ public final class LoadBalancerStatus {
             if (one.has("ipMode") && ip.isEmpty()) {
                 errors.forbidden(at.child("ipMode"), "may not be specified when `ip` is not set");
             }
-            String hostname = JsonTree.text(one, "hostname");
+            String hostname = JsonTreeAccessors.text(one, "hostname");
             if (AddressValidation.resemblesIp(hostname)) {
                 errors.invalid(at.child("hostname"), hostname, "must be a DNS name, not an IP address");
             } else if (!hostname.isEmpty() && NameValidation.subdomain(hostname) != null) {

@@ -1,7 +1,7 @@
 package org.nakhoda.api.core;
 
-import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.ColumnFactories;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.schema.BuiltinSchemas;
 
@@ -15,17 +15,17 @@ public final class NamespaceKind {
                 .shortNames("ns")
                 .clusterScoped()
                 .subresources("finalize", "status")
-                .selectable("status.phase", o -> JsonTree.text(o, "status", "phase"))
+                .selectable("status.phase", o -> JsonTreeAccessors.text(o, "status", "phase"))
                 .verbs("create", "delete", "get", "list", "patch", "update", "watch")
                 .schema(BuiltinSchemas.of("io.k8s.api.core.v1.Namespace"))
                 .strategy(new NamespaceStrategy())
                 .columns(
-                        Columns.NAME,
-                        Columns.text(
+                        ColumnFactories.NAME,
+                        ColumnFactories.text(
                                 "Status",
                                 "Active, or Terminating while its content is being deleted",
-                                o -> JsonTree.text(o.path("status"), "phase")),
-                        Columns.AGE)
+                                o -> JsonTreeAccessors.text(o.path("status"), "phase")),
+                        ColumnFactories.AGE)
                 .build();
     }
 }

@@ -1,7 +1,7 @@
 package org.nakhoda.api.core;
 
 import java.time.Instant;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
 import org.nakhoda.api.validation.FieldErrors;
@@ -21,12 +21,12 @@ final class NamespaceStrategy extends ObjectStrategy {
     @Override
     public void setDefaults(ObjectNode namespace) {
         if (namespace.get("status") instanceof ObjectNode status) {
-            JsonTree.defaultText(status, "phase", "Active");
+            JsonTreeAccessors.defaultText(status, "phase", "Active");
         }
-        ObjectNode metadata = JsonTree.child(namespace, "metadata");
-        String name = JsonTree.text(metadata, "name");
+        ObjectNode metadata = JsonTreeAccessors.child(namespace, "metadata");
+        String name = JsonTreeAccessors.text(metadata, "name");
         if (!name.isEmpty()) {
-            JsonTree.child(metadata, "labels").put(NAME_LABEL, name);
+            JsonTreeAccessors.child(metadata, "labels").put(NAME_LABEL, name);
         }
     }
 
@@ -34,13 +34,13 @@ final class NamespaceStrategy extends ObjectStrategy {
     public void prepareForCreate(ObjectNode namespace, Instant now) {
         super.prepareForCreate(namespace, now);
         namespace.putObject("status").put("phase", "Active");
-        ObjectNode spec = JsonTree.child(namespace, "spec");
+        ObjectNode spec = JsonTreeAccessors.child(namespace, "spec");
         for (var finalizer : spec.path("finalizers")) {
             if (finalizer.asString("").equals("kubernetes")) {
                 return;
             }
         }
-        JsonTree.list(spec, "finalizers").add("kubernetes");
+        JsonTreeAccessors.list(spec, "finalizers").add("kubernetes");
     }
 
     @Override
@@ -54,18 +54,18 @@ final class NamespaceStrategy extends ObjectStrategy {
     @Override
     public void prepareForUpdate(ObjectNode namespace, ObjectNode old) {
         super.prepareForUpdate(namespace, old);
-        JsonTree.carry(old, namespace, "spec");
+        JsonTreeAccessors.carry(old, namespace, "spec");
     }
 
     /** It may go once its controller has taken the last finalizer away. */
     @Override
     public boolean deletionPending(ObjectNode namespace) {
-        return !JsonTree.isEmpty(namespace.path("spec").path("finalizers"));
+        return !JsonTreeAccessors.isEmpty(namespace.path("spec").path("finalizers"));
     }
 
     @Override
     public void prepareForDelete(ObjectNode namespace) {
-        JsonTree.child(namespace, "status").put("phase", "Terminating");
+        JsonTreeAccessors.child(namespace, "status").put("phase", "Terminating");
     }
 
     /** The phase tells whether the namespace is being deleted, and nothing else. */
@@ -73,7 +73,7 @@ final class NamespaceStrategy extends ObjectStrategy {
     public void validateStatusUpdate(ObjectNode namespace, ObjectNode old, FieldErrors errors) {
         super.validateStatusUpdate(namespace, old, errors);
         boolean going = old.path("metadata").has("deletionTimestamp");
-        String phase = JsonTree.text(namespace, "status", "phase");
+        String phase = JsonTreeAccessors.text(namespace, "status", "phase");
         if (!phase.equals(going ? "Terminating" : "Active")) {
             errors.invalid(
                     FieldPath.of("status").child("Phase"),

@@ -3,8 +3,8 @@ package org.nakhoda.api.core;
 import java.util.Map;
 import java.util.TreeSet;
 import org.nakhoda.api.catalogue.Column;
-import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.ColumnFactories;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -17,27 +17,28 @@ final class NodeColumns {
 
     static Column[] columns() {
         return new Column[] {
-            Columns.NAME,
-            Columns.text("Status", "Whether the node is ready and schedulable", NodeColumns::status),
-            Columns.text("Roles", "Roles from the node's labels", NodeColumns::roles),
-            Columns.AGE,
-            Columns.text("Version", "Version of its agent", n -> info(n, "kubeletVersion")),
-            Columns.wide("Internal-IP", "Internal IP address", n -> address(n, "InternalIP")),
-            Columns.wide("External-IP", "External IP address", n -> address(n, "ExternalIP")),
-            Columns.wide("OS-Image", "Its operating system", n -> known(info(n, "osImage"))),
-            Columns.wide("Kernel-Version", "Its kernel", n -> known(info(n, "kernelVersion"))),
-            Columns.wide("Container-Runtime", "Its container runtime", n -> known(info(n, "containerRuntimeVersion")))
+            ColumnFactories.NAME,
+            ColumnFactories.text("Status", "Whether the node is ready and schedulable", NodeColumns::status),
+            ColumnFactories.text("Roles", "Roles from the node's labels", NodeColumns::roles),
+            ColumnFactories.AGE,
+            ColumnFactories.text("Version", "Version of its agent", n -> info(n, "kubeletVersion")),
+            ColumnFactories.wide("Internal-IP", "Internal IP address", n -> address(n, "InternalIP")),
+            ColumnFactories.wide("External-IP", "External IP address", n -> address(n, "ExternalIP")),
+            ColumnFactories.wide("OS-Image", "Its operating system", n -> known(info(n, "osImage"))),
+            ColumnFactories.wide("Kernel-Version", "Its kernel", n -> known(info(n, "kernelVersion"))),
+            ColumnFactories.wide(
+                    "Container-Runtime", "Its container runtime", n -> known(info(n, "containerRuntimeVersion")))
         };
     }
 
     private static String status(ObjectNode node) {
         String ready = "Unknown";
-        for (ObjectNode condition : JsonTree.objects(node.path("status"), "conditions")) {
-            if (JsonTree.text(condition, "type").equals("Ready")) {
-                ready = JsonTree.text(condition, "status").equals("True") ? "Ready" : "NotReady";
+        for (ObjectNode condition : JsonTreeAccessors.objects(node.path("status"), "conditions")) {
+            if (JsonTreeAccessors.text(condition, "type").equals("Ready")) {
+                ready = JsonTreeAccessors.text(condition, "status").equals("True") ? "Ready" : "NotReady";
             }
         }
-        return JsonTree.flag(node.path("spec"), "unschedulable") ? ready + ",SchedulingDisabled" : ready;
+        return JsonTreeAccessors.flag(node.path("spec"), "unschedulable") ? ready + ",SchedulingDisabled" : ready;
     }
 
     private static String roles(ObjectNode node) {
@@ -47,27 +48,27 @@ final class NodeColumns {
             if (label.getKey().startsWith(ROLE_PREFIX) && label.getKey().length() > ROLE_PREFIX.length()) {
                 roles.add(label.getKey().substring(ROLE_PREFIX.length()));
             } else if (label.getKey().equals(ROLE_LABEL)
-                    && !JsonTree.scalar(label.getValue()).isEmpty()) {
-                roles.add(JsonTree.scalar(label.getValue()));
+                    && !JsonTreeAccessors.scalar(label.getValue()).isEmpty()) {
+                roles.add(JsonTreeAccessors.scalar(label.getValue()));
             }
         }
-        return Columns.orNone(String.join(",", roles));
+        return ColumnFactories.orNone(String.join(",", roles));
     }
 
     private static String info(ObjectNode node, String field) {
-        return JsonTree.text(node.path("status").path("nodeInfo"), field);
+        return JsonTreeAccessors.text(node.path("status").path("nodeInfo"), field);
     }
 
     private static String known(String text) {
-        return text.isEmpty() ? Columns.UNKNOWN : text;
+        return text.isEmpty() ? ColumnFactories.UNKNOWN : text;
     }
 
     private static String address(ObjectNode node, String type) {
-        for (ObjectNode address : JsonTree.objects(node.path("status"), "addresses")) {
-            if (JsonTree.text(address, "type").equals(type)) {
-                return JsonTree.text(address, "address");
+        for (ObjectNode address : JsonTreeAccessors.objects(node.path("status"), "addresses")) {
+            if (JsonTreeAccessors.text(address, "type").equals(type)) {
+                return JsonTreeAccessors.text(address, "address");
             }
         }
-        return Columns.NONE;
+        return ColumnFactories.NONE;
     }
 }

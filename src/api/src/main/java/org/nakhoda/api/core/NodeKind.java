@@ -1,6 +1,6 @@
 package org.nakhoda.api.core;
 
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.schema.BuiltinSchemas;
 
@@ -14,7 +14,9 @@ public final class NodeKind {
                 .shortNames("no")
                 .clusterScoped()
                 .subresources("proxy", "status")
-                .selectable("spec.unschedulable", o -> Boolean.toString(JsonTree.flag(o.path("spec"), "unschedulable")))
+                .selectable(
+                        "spec.unschedulable",
+                        o -> Boolean.toString(JsonTreeAccessors.flag(o.path("spec"), "unschedulable")))
                 .schema(BuiltinSchemas.of("io.k8s.api.core.v1.Node"))
                 .strategy(new NodeStrategy())
                 .columns(NodeColumns.columns())

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
 import org.nakhoda.api.net.IpPrefix;
@@ -37,10 +37,10 @@ final class NodeStrategy extends ObjectStrategy {
 
     @Override
     public void setDefaults(ObjectNode node) {
-        ranges(JsonTree.child(node, "spec"));
-        ResourceValidation.roundUp(node.path("status").path("capacity"));
-        ResourceValidation.roundUp(node.path("status").path("allocatable"));
-        if (node.get("status") instanceof ObjectNode status && JsonTree.absent(status, "allocatable")) {
+        ranges(JsonTreeAccessors.child(node, "spec"));
+        ResourceRequirementsValidation.roundUp(node.path("status").path("capacity"));
+        ResourceRequirementsValidation.roundUp(node.path("status").path("allocatable"));
+        if (node.get("status") instanceof ObjectNode status && JsonTreeAccessors.absent(status, "allocatable")) {
             if (status.has("capacity")) {
                 status.set("allocatable", status.get("capacity").deepCopy());
             }
@@ -49,7 +49,7 @@ final class NodeStrategy extends ObjectStrategy {
 
     /** The older field is the first of the newer list, and wins. */
     private static void ranges(ObjectNode spec) {
-        String one = JsonTree.text(spec, "podCIDR");
+        String one = JsonTreeAccessors.text(spec, "podCIDR");
         String first = spec.path("podCIDRs").path(0).asString("");
         if (one.isEmpty() && !first.isEmpty()) {
             spec.put("podCIDR", first);
@@ -81,16 +81,16 @@ final class NodeStrategy extends ObjectStrategy {
     private static void taints(JsonNode taints, FieldPath path, FieldErrors errors) {
         int index = 0;
         Set<String> seen = new HashSet<>();
-        for (ObjectNode taint : JsonTree.objects(taints)) {
+        for (ObjectNode taint : JsonTreeAccessors.objects(taints)) {
             FieldPath at = path.index(index++);
-            String badKey = NameValidation.qualified(JsonTree.text(taint, "key"));
+            String badKey = NameValidation.qualified(JsonTreeAccessors.text(taint, "key"));
             if (badKey != null) {
                 errors.invalid(at.child("key"), taint.path("key"), badKey);
             }
-            if (!seen.add(JsonTree.text(taint, "key") + ":" + JsonTree.text(taint, "effect"))) {
+            if (!seen.add(JsonTreeAccessors.text(taint, "key") + ":" + JsonTreeAccessors.text(taint, "effect"))) {
                 errors.duplicate(at, taint);
             }
-            String fault = NameValidation.labelValue(JsonTree.text(taint, "value"));
+            String fault = NameValidation.labelValue(JsonTreeAccessors.text(taint, "value"));
             if (fault != null) {
                 errors.invalid(at.child("value"), taint.path("value"), fault);
             }
@@ -104,25 +104,27 @@ final class NodeStrategy extends ObjectStrategy {
     public void validateUpdate(ObjectNode node, ObjectNode old, FieldErrors errors) {
         super.validateUpdate(node, old, errors);
         JsonNode ranges = old.path("spec").path("podCIDRs");
-        if (!JsonTree.isEmpty(ranges) && !ranges.equals(node.path("spec").path("podCIDRs"))) {
+        if (!JsonTreeAccessors.isEmpty(ranges)
+                && !ranges.equals(node.path("spec").path("podCIDRs"))) {
             errors.forbidden(SPEC.child("podCIDRs"), "node updates may not change podCIDR except from \"\" to valid");
         }
         setOnce(node, old, "providerID", "node updates may not change providerID except from \"\" to valid", errors);
-        if (!JsonTree.text(node, "spec", "externalID").equals(JsonTree.text(old, "spec", "externalID"))) {
+        if (!JsonTreeAccessors.text(node, "spec", "externalID")
+                .equals(JsonTreeAccessors.text(old, "spec", "externalID"))) {
             errors.forbidden(SPEC.child("externalID"), "may not be updated");
         }
     }
 
     private static void setOnce(ObjectNode node, ObjectNode old, String field, String rule, FieldErrors errors) {
-        String was = JsonTree.text(old, "spec", field);
-        if (!was.isEmpty() && !was.equals(JsonTree.text(node, "spec", field))) {
+        String was = JsonTreeAccessors.text(old, "spec", field);
+        if (!was.isEmpty() && !was.equals(JsonTreeAccessors.text(node, "spec", field))) {
             errors.forbidden(SPEC.child(field), rule);
         }
     }
 
     @Override
     public List<String> warnings(ObjectNode node) {
-        return JsonTree.text(node, "spec", "externalID").isEmpty()
+        return JsonTreeAccessors.text(node, "spec", "externalID").isEmpty()
                 ? List.of()
                 : List.of("spec.externalID: this field is deprecated, and is unused by Kubernetes");
     }
@@ -139,7 +141,7 @@ final class NodeStrategy extends ObjectStrategy {
         for (String list : List.of("capacity", "allocatable")) {
             for (Map.Entry<String, JsonNode> entry :
                     node.path("status").path(list).properties()) {
-                ResourceValidation.nodeAmount(
+                ResourceRequirementsValidation.nodeAmount(
                         entry.getKey(), entry.getValue(), STATUS.child(list, entry.getKey()), errors);
             }
         }
@@ -164,7 +166,8 @@ final class NodeStrategy extends ObjectStrategy {
         Set<List<String>> seen = new HashSet<>();
         int index = 0;
         for (JsonNode address : node.path("status").path("addresses")) {
-            if (!seen.add(List.of(JsonTree.text(address, "type"), JsonTree.text(address, "address")))) {
+            if (!seen.add(
+                    List.of(JsonTreeAccessors.text(address, "type"), JsonTreeAccessors.text(address, "address")))) {
                 errors.duplicate(STATUS.child("addresses").index(index), address);
             }
             index++;
@@ -174,14 +177,14 @@ final class NodeStrategy extends ObjectStrategy {
     private static void annotations(JsonNode node, FieldErrors errors) {
         JsonNode annotations = node.path("metadata").path("annotations");
         FieldPath path = FieldPath.of("metadata").child("annotations");
-        if (!JsonTree.text(annotations, TAINTS).isEmpty()) {
-            AnnotationJson.parse(JsonTree.text(annotations, TAINTS))
+        if (!JsonTreeAccessors.text(annotations, TAINTS).isEmpty()) {
+            AnnotationJson.parse(JsonTreeAccessors.text(annotations, TAINTS))
                     .filter(AnnotationJson::isListOfObjects)
                     .ifPresentOrElse(
                             list -> taints(list, path.child(TAINTS), errors),
                             () -> errors.invalid(path, TAINTS, "must be a JSON list of taints"));
         }
-        String avoided = JsonTree.text(annotations, AVOID_PODS);
+        String avoided = JsonTreeAccessors.text(annotations, AVOID_PODS);
         if (!avoided.isEmpty()
                 && AnnotationJson.parse(avoided)
                         .filter(NodeStrategy::namesControllers)
@@ -197,7 +200,7 @@ final class NodeStrategy extends ObjectStrategy {
         return avoided.isObject()
                 && avoided.path("preferAvoidPods")
                         .valueStream()
-                        .allMatch(entry ->
-                                JsonTree.flag(entry.path("podSignature").path("podController"), "controller"));
+                        .allMatch(entry -> JsonTreeAccessors.flag(
+                                entry.path("podSignature").path("podController"), "controller"));
     }
 }

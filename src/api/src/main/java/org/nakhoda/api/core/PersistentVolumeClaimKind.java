@@ -14,7 +14,7 @@ public final class PersistentVolumeClaimKind {
                 .subresources("status")
                 .schema(BuiltinSchemas.of("io.k8s.api.core.v1.PersistentVolumeClaim"))
                 .strategy(new PersistentVolumeClaimStrategy())
-                .columns(VolumeColumns.ofClaims())
+                .columns(PersistentVolumeColumns.ofClaims())
                 .build();
     }
 }

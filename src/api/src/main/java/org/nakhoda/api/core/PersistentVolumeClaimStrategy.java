@@ -3,7 +3,7 @@ package org.nakhoda.api.core;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.api.validation.FieldErrors;
@@ -37,7 +37,7 @@ final class PersistentVolumeClaimStrategy extends ObjectStrategy {
 
     @Override
     public void setDefaults(ObjectNode claim) {
-        ClaimSpecValidation.setDefaults(claim);
+        VolumeClaimSpecValidation.setDefaults(claim);
     }
 
     @Override
@@ -55,7 +55,7 @@ final class PersistentVolumeClaimStrategy extends ObjectStrategy {
     }
 
     private static String kindOf(JsonNode source) {
-        return JsonTree.text(source, "apiGroup") + "/" + JsonTree.text(source, "kind");
+        return JsonTreeAccessors.text(source, "apiGroup") + "/" + JsonTreeAccessors.text(source, "kind");
     }
 
     /** What a volume is filled from is told under the older and the newer name, unless it is in another namespace. */
@@ -66,7 +66,7 @@ final class PersistentVolumeClaimStrategy extends ObjectStrategy {
             spec.set("dataSourceRef", older.deepCopy());
         } else if (newer.isObject()
                 && !older.isObject()
-                && JsonTree.text(newer, "namespace").isEmpty()) {
+                && JsonTreeAccessors.text(newer, "namespace").isEmpty()) {
             ObjectNode source = newer.deepCopy().asObject();
             source.remove("namespace");
             spec.set("dataSource", source);
@@ -92,7 +92,7 @@ final class PersistentVolumeClaimStrategy extends ObjectStrategy {
     /** The specification of a claim, also of one that a pod brings with it. */
     static void specRules(JsonNode spec, FieldPath path, FieldErrors errors) {
         accessModes(spec, path, errors);
-        if (JsonTree.isEmpty(spec.path("accessModes"))) {
+        if (JsonTreeAccessors.isEmpty(spec.path("accessModes"))) {
             errors.required(path.child("accessModes"), "at least 1 access mode is required");
         }
         SelectorValidation.selector(spec.path("selector"), path.child("selector"), errors);
@@ -117,7 +117,7 @@ final class PersistentVolumeClaimStrategy extends ObjectStrategy {
         if (!older.isObject() || !newer.isObject()) {
             return;
         }
-        if (!JsonTree.text(newer, "namespace").isEmpty()) {
+        if (!JsonTreeAccessors.text(newer, "namespace").isEmpty()) {
             errors.invalid(
                     path,
                     path.child("dataSource").toString(),
@@ -128,14 +128,14 @@ final class PersistentVolumeClaimStrategy extends ObjectStrategy {
     }
 
     static void positive(JsonNode amount, FieldPath path, FieldErrors errors) {
-        Quantity quantity = ResourceValidation.quantity(amount);
+        Quantity quantity = ResourceRequirementsValidation.quantity(amount);
         if (quantity != null && quantity.signum() <= 0) {
             errors.invalid(path, amount, "must be greater than zero");
         }
     }
 
     static void className(JsonNode spec, String field, FieldPath path, FieldErrors errors) {
-        String name = JsonTree.text(spec, field);
+        String name = JsonTreeAccessors.text(spec, field);
         String fault = name.isEmpty() ? null : NameValidation.subdomain(name);
         if (fault != null) {
             errors.invalid(path.child(field), name, fault);
@@ -149,11 +149,11 @@ final class PersistentVolumeClaimStrategy extends ObjectStrategy {
         }
         ValueValidation.required(source, "name", path, errors);
         ValueValidation.required(source, "kind", path, errors);
-        String group = JsonTree.text(source, "apiGroup");
-        if (group.isEmpty() && !JsonTree.text(source, "kind").equals("PersistentVolumeClaim")) {
+        String group = JsonTreeAccessors.text(source, "apiGroup");
+        if (group.isEmpty() && !JsonTreeAccessors.text(source, "kind").equals("PersistentVolumeClaim")) {
             errors.invalid(
                     path,
-                    JsonTree.text(source, "kind"),
+                    JsonTreeAccessors.text(source, "kind"),
                     "must be 'PersistentVolumeClaim' when referencing the default apiGroup");
         }
         if (!group.isEmpty() && NameValidation.subdomain(group) != null) {
@@ -185,7 +185,7 @@ final class PersistentVolumeClaimStrategy extends ObjectStrategy {
             return;
         }
         ObjectNode rest = spec.deepCopy();
-        boolean bound = JsonTree.text(old, "status", "phase").equals("Bound");
+        boolean bound = JsonTreeAccessors.text(old, "status", "phase").equals("Bound");
         if (bound
                 && rest.path("resources").get("requests") instanceof ObjectNode requests
                 && before.path("resources").path("requests").has("storage")) {
@@ -193,17 +193,17 @@ final class PersistentVolumeClaimStrategy extends ObjectStrategy {
         }
         resized(spec, before, old.path("status"), errors);
         if (bound) {
-            JsonTree.carry(before, rest, ATTRIBUTES);
+            JsonTreeAccessors.carry(before, rest, ATTRIBUTES);
         }
-        if (JsonTree.text(before, "volumeName").isEmpty()) {
+        if (JsonTreeAccessors.text(before, "volumeName").isEmpty()) {
             rest.remove("volumeName");
         }
         JsonNode annotated = old.path("metadata").path("annotations").path(CLASS_ANNOTATION);
-        boolean movesToField = JsonTree.absent(before, "storageClassName")
+        boolean movesToField = JsonTreeAccessors.absent(before, "storageClassName")
                 && annotated.isString()
                 && annotated.equals(spec.path("storageClassName"));
-        if (movesToField || JsonTree.absent(before, "storageClassName") && annotated.isMissingNode()) {
-            JsonTree.carry(before, rest, "storageClassName");
+        if (movesToField || JsonTreeAccessors.absent(before, "storageClassName") && annotated.isMissingNode()) {
+            JsonTreeAccessors.carry(before, rest, "storageClassName");
         }
         classAnnotation(claim, annotated.asString(""), movesToField, errors);
         if (!ValueValidation.same(rest, before)) {
@@ -212,7 +212,7 @@ final class PersistentVolumeClaimStrategy extends ObjectStrategy {
                     "spec is immutable after creation except resources.requests and volumeAttributesClassName for "
                             + "bound claims");
         }
-        if (!JsonTree.text(before, "volumeMode").equals(JsonTree.text(spec, "volumeMode"))) {
+        if (!JsonTreeAccessors.text(before, "volumeMode").equals(JsonTreeAccessors.text(spec, "volumeMode"))) {
             errors.invalid("volumeMode", spec.get("volumeMode"), "field is immutable");
         }
         attributes(spec, before, old.path("status"), errors);
@@ -235,10 +235,10 @@ final class PersistentVolumeClaimStrategy extends ObjectStrategy {
                 || !status.hasNonNull("currentVolumeAttributesClassName")) {
             return;
         }
-        if (JsonTree.text(spec, ATTRIBUTES).isEmpty()) {
+        if (JsonTreeAccessors.text(spec, ATTRIBUTES).isEmpty()) {
             errors.forbidden(
                     SPEC.child(ATTRIBUTES),
-                    "update to " + (JsonTree.absent(spec, ATTRIBUTES) ? "nil" : "empty string")
+                    "update to " + (JsonTreeAccessors.absent(spec, ATTRIBUTES) ? "nil" : "empty string")
                             + " is forbidden when status.currentVolumeAttributesClassName is not nil");
         }
     }
@@ -248,9 +248,10 @@ final class PersistentVolumeClaimStrategy extends ObjectStrategy {
         super.validateStatusUpdate(claim, old, errors);
         JsonNode status = claim.path("status");
         FieldPath path = FieldPath.of("status");
-        ResourceValidation.amounts(status.path("capacity"), path.child("capacity"), errors);
+        ResourceRequirementsValidation.amounts(status.path("capacity"), path.child("capacity"), errors);
         onlyStorage(status, "allocatedResources", errors);
-        ResourceValidation.amounts(status.path("allocatedResources"), path.child("allocatedResources"), errors);
+        ResourceRequirementsValidation.amounts(
+                status.path("allocatedResources"), path.child("allocatedResources"), errors);
         onlyStorage(status, RESIZING, errors);
         for (JsonNode state : status.path(RESIZING)) {
             if (!RESIZE_STATES.contains(state.asString(""))) {
@@ -272,14 +273,15 @@ final class PersistentVolumeClaimStrategy extends ObjectStrategy {
 
     /** A claim may grow, and take back what it did not get of that. */
     private static void resized(JsonNode spec, JsonNode before, JsonNode status, FieldErrors errors) {
-        Quantity now = ResourceValidation.quantity(
+        Quantity now = ResourceRequirementsValidation.quantity(
                 spec.path("resources").path("requests").path("storage"));
-        Quantity was = ResourceValidation.quantity(
+        Quantity was = ResourceRequirementsValidation.quantity(
                 before.path("resources").path("requests").path("storage"));
         if (now == null || was == null || now.compareTo(was) >= 0) {
             return;
         }
-        Quantity capacity = ResourceValidation.quantity(status.path("capacity").path("storage"));
+        Quantity capacity =
+                ResourceRequirementsValidation.quantity(status.path("capacity").path("storage"));
         if (capacity != null && now.compareTo(capacity) <= 0 || capacity == null && now.signum() <= 0) {
             errors.forbidden(
                     SPEC.child("resources", "requests").child("storage"), "field can not be less than status.capacity");

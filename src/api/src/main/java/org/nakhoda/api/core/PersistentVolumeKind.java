@@ -15,7 +15,7 @@ public final class PersistentVolumeKind {
                 .subresources("status")
                 .schema(BuiltinSchemas.of("io.k8s.api.core.v1.PersistentVolume"))
                 .strategy(new PersistentVolumeStrategy())
-                .columns(VolumeColumns.ofVolumes())
+                .columns(PersistentVolumeColumns.ofVolumes())
                 .build();
     }
 }

@@ -3,7 +3,7 @@ package org.nakhoda.api.core;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
 import org.nakhoda.api.validation.FieldErrors;
@@ -25,12 +25,12 @@ final class PersistentVolumeStrategy extends ObjectStrategy {
     @Override
     public void setDefaults(ObjectNode volume) {
         if (volume.get("spec") instanceof ObjectNode spec) {
-            JsonTree.defaultText(spec, "persistentVolumeReclaimPolicy", "Retain");
-            JsonTree.defaultChoice(spec, "volumeMode", "Filesystem");
+            JsonTreeAccessors.defaultText(spec, "persistentVolumeReclaimPolicy", "Retain");
+            JsonTreeAccessors.defaultChoice(spec, "volumeMode", "Filesystem");
             VolumeDefaults.sources(spec);
-            ResourceValidation.roundUp(spec.path("capacity"));
+            ResourceRequirementsValidation.roundUp(spec.path("capacity"));
         }
-        JsonTree.defaultText(JsonTree.child(volume, "status"), "phase", "Pending");
+        JsonTreeAccessors.defaultText(JsonTreeAccessors.child(volume, "status"), "phase", "Pending");
     }
 
     @Override
@@ -45,12 +45,12 @@ final class PersistentVolumeStrategy extends ObjectStrategy {
     @Override
     public void prepareForStatusUpdate(ObjectNode volume, ObjectNode old, Instant now) {
         super.prepareForStatusUpdate(volume, old, now);
-        ObjectNode status = JsonTree.child(volume, "status");
-        ObjectNode before = JsonTree.child(old, "status");
-        boolean told = !JsonTree.absent(status, SINCE);
-        if (JsonTree.text(status, "phase").equals(JsonTree.text(before, "phase"))) {
+        ObjectNode status = JsonTreeAccessors.child(volume, "status");
+        ObjectNode before = JsonTreeAccessors.child(old, "status");
+        boolean told = !JsonTreeAccessors.absent(status, SINCE);
+        if (JsonTreeAccessors.text(status, "phase").equals(JsonTreeAccessors.text(before, "phase"))) {
             if (!told) {
-                JsonTree.carry(before, status, SINCE);
+                JsonTreeAccessors.carry(before, status, SINCE);
             }
         } else if (!told || status.path(SINCE).equals(before.path(SINCE))) {
             status.put(SINCE, now.truncatedTo(ChronoUnit.SECONDS).toString());
@@ -62,11 +62,11 @@ final class PersistentVolumeStrategy extends ObjectStrategy {
         super.validate(volume, errors);
         JsonNode spec = volume.path("spec");
         PersistentVolumeClaimStrategy.accessModes(spec, SPEC, errors);
-        if (JsonTree.isEmpty(spec.path("accessModes"))) {
+        if (JsonTreeAccessors.isEmpty(spec.path("accessModes"))) {
             errors.required(SPEC.child("accessModes"), "");
         }
         JsonNode capacity = spec.path("capacity");
-        if (JsonTree.isEmpty(capacity)) {
+        if (JsonTreeAccessors.isEmpty(capacity)) {
             errors.required(SPEC.child("capacity"), "");
         }
         if (!capacity.has("storage") || capacity.size() > 1) {
@@ -75,8 +75,8 @@ final class PersistentVolumeStrategy extends ObjectStrategy {
         PersistentVolumeClaimStrategy.positive(
                 capacity.path("storage"), SPEC.child("capacity").key("storage"), errors);
         PersistentVolumeClaimStrategy.className(spec, "storageClassName", SPEC, errors);
-        VolumeSourceValidation.validate(spec, SPEC, errors);
-        ResourceValidation.amounts(spec.path("capacity"), SPEC.child("capacity"), errors);
+        PersistentVolumeSourceValidation.validate(spec, SPEC, errors);
+        ResourceRequirementsValidation.amounts(spec.path("capacity"), SPEC.child("capacity"), errors);
         ValueValidation.oneOf(
                 spec, "persistentVolumeReclaimPolicy", List.of("Delete", "Recycle", "Retain"), SPEC, errors);
         ValueValidation.oneOf(spec, "volumeMode", List.of("Block", "Filesystem"), SPEC, errors);
@@ -94,7 +94,7 @@ final class PersistentVolumeStrategy extends ObjectStrategy {
     public void validateUpdate(ObjectNode volume, ObjectNode old, FieldErrors errors) {
         super.validateUpdate(volume, old, errors);
         ValueValidation.immutable(volume.path("spec"), old.path("spec"), "volumeMode", FieldPath.ROOT, errors);
-        if (!VolumeSourceValidation.same(volume.path("spec"), old.path("spec"))) {
+        if (!PersistentVolumeSourceValidation.same(volume.path("spec"), old.path("spec"))) {
             errors.forbidden(
                     SPEC.child("persistentvolumesource"), "spec.persistentvolumesource is immutable after creation");
         }

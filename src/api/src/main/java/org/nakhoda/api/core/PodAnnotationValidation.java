@@ -4,7 +4,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
 import tools.jackson.databind.JsonNode;
@@ -36,7 +36,8 @@ final class PodAnnotationValidation {
                 pod.path("metadata").path("annotations").properties()) {
             String key = annotation.getKey();
             String value = annotation.getValue().asString("");
-            if (key.equals(MIRROR) && JsonTree.text(pod, "spec", "nodeName").isEmpty()) {
+            if (key.equals(MIRROR)
+                    && JsonTreeAccessors.text(pod, "spec", "nodeName").isEmpty()) {
                 errors.invalid(path.key(key), value, "must set spec.nodeName if mirror pod annotation is set");
             } else if (key.equals(TOLERATIONS) && !value.isEmpty()) {
                 tolerations(value, path, errors);
@@ -90,7 +91,8 @@ final class PodAnnotationValidation {
     private static Set<String> containerNames(JsonNode spec) {
         Set<String> names = new HashSet<>();
         for (String list : PodDefaults.CONTAINER_LISTS) {
-            JsonTree.objects(spec, list).forEach(container -> names.add(JsonTree.text(container, "name")));
+            JsonTreeAccessors.objects(spec, list)
+                    .forEach(container -> names.add(JsonTreeAccessors.text(container, "name")));
         }
         return names;
     }
@@ -125,8 +127,8 @@ final class PodAnnotationValidation {
                 errors);
         for (String list : PodDefaults.CONTAINER_LISTS) {
             int index = 0;
-            for (ObjectNode container : JsonTree.objects(spec, list)) {
-                String name = JsonTree.text(container, "name");
+            for (ObjectNode container : JsonTreeAccessors.objects(spec, list)) {
+                String name = JsonTreeAccessors.text(container, "name");
                 JsonNode own = container.path("securityContext");
                 FieldPath at = path.child(list).index(index++).child("securityContext");
                 match(
@@ -158,15 +160,16 @@ final class PodAnnotationValidation {
 
     private static void match(
             JsonNode annotation, Map<String, String> types, JsonNode profile, FieldPath path, FieldErrors errors) {
-        String type = JsonTree.text(profile, "type");
-        if (annotation.isMissingNode() || !SecurityValidation.PROFILES.contains(type)) {
+        String type = JsonTreeAccessors.text(profile, "type");
+        if (annotation.isMissingNode() || !SecurityContextValidation.PROFILES.contains(type)) {
             return;
         }
         String value = annotation.asString("");
         String rule = "must match the profile in the annotation, \"" + value + "\"; remove the annotation";
         if (!type.equals(value.startsWith(LOCALHOST) ? "Localhost" : types.get(value))) {
             errors.forbidden(path.child("type"), rule);
-        } else if (type.equals("Localhost") && !value.equals(LOCALHOST + JsonTree.text(profile, "localhostProfile"))) {
+        } else if (type.equals("Localhost")
+                && !value.equals(LOCALHOST + JsonTreeAccessors.text(profile, "localhostProfile"))) {
             errors.forbidden(path.child("localhostProfile"), rule);
         }
     }

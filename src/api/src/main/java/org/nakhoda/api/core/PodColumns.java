@@ -3,9 +3,9 @@ package org.nakhoda.api.core;
 import java.time.Duration;
 import java.time.Instant;
 import org.nakhoda.api.catalogue.Column;
-import org.nakhoda.api.catalogue.Columns;
+import org.nakhoda.api.catalogue.ColumnFactories;
 import org.nakhoda.api.catalogue.HumanDuration;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -15,28 +15,31 @@ final class PodColumns {
 
     static Column[] columns() {
         return new Column[] {
-            Columns.NAME,
-            Columns.text("Ready", "Ready containers out of all long-running ones", pod -> {
-                PodSummary summary = PodSummary.of(pod);
+            ColumnFactories.NAME,
+            ColumnFactories.text("Ready", "Ready containers out of all long-running ones", pod -> {
+                PodStatusSummary summary = PodStatusSummary.of(pod);
                 return summary.ready() + "/" + summary.total();
             }),
-            Columns.text("Status", "Phase, or why the pod is not running", pod -> PodSummary.of(pod)
+            ColumnFactories.text("Status", "Phase, or why the pod is not running", pod -> PodStatusSummary.of(pod)
                     .reason()),
-            Columns.timed("Restarts", "Number of container restarts, and time since the last", PodColumns::restarts),
-            Columns.AGE,
-            Columns.wide("IP", "Address of the pod", PodColumns::ip),
-            Columns.wide(
-                    "Node", "Node that runs the pod", pod -> Columns.orNone(JsonTree.text(pod, "spec", "nodeName"))),
-            Columns.wide(
+            ColumnFactories.timed(
+                    "Restarts", "Number of container restarts, and time since the last", PodColumns::restarts),
+            ColumnFactories.AGE,
+            ColumnFactories.wide("IP", "Address of the pod", PodColumns::ip),
+            ColumnFactories.wide(
+                    "Node",
+                    "Node that runs the pod",
+                    pod -> ColumnFactories.orNone(JsonTreeAccessors.text(pod, "spec", "nodeName"))),
+            ColumnFactories.wide(
                     "Nominated Node",
                     "Node for which the pod is nominated by preemption",
-                    pod -> Columns.orNone(JsonTree.text(pod, "status", "nominatedNodeName"))),
-            Columns.wide("Readiness Gates", "Satisfied readiness gates out of all", PodColumns::gates)
+                    pod -> ColumnFactories.orNone(JsonTreeAccessors.text(pod, "status", "nominatedNodeName"))),
+            ColumnFactories.wide("Readiness Gates", "Satisfied readiness gates out of all", PodColumns::gates)
         };
     }
 
     private static String restarts(ObjectNode pod, Instant now) {
-        PodSummary summary = PodSummary.of(pod);
+        PodStatusSummary summary = PodStatusSummary.of(pod);
         if (summary.restarts() == 0 || summary.lastRestart() == null) {
             return Long.toString(summary.restarts());
         }
@@ -45,18 +48,18 @@ final class PodColumns {
 
     private static String ip(ObjectNode pod) {
         JsonNode status = pod.path("status");
-        String first = JsonTree.text(status.path("podIPs").path(0), "ip");
-        return Columns.orNone(first.isEmpty() ? JsonTree.text(status, "podIP") : first);
+        String first = JsonTreeAccessors.text(status.path("podIPs").path(0), "ip");
+        return ColumnFactories.orNone(first.isEmpty() ? JsonTreeAccessors.text(status, "podIP") : first);
     }
 
     private static String gates(ObjectNode pod) {
         JsonNode gates = pod.path("spec").path("readinessGates");
-        if (JsonTree.isEmpty(gates)) {
-            return Columns.NONE;
+        if (JsonTreeAccessors.isEmpty(gates)) {
+            return ColumnFactories.NONE;
         }
         int open = 0;
-        for (ObjectNode gate : JsonTree.objects(gates)) {
-            if (PodSummary.conditionTrue(pod, JsonTree.text(gate, "conditionType"))) {
+        for (ObjectNode gate : JsonTreeAccessors.objects(gates)) {
+            if (PodStatusSummary.conditionTrue(pod, JsonTreeAccessors.text(gate, "conditionType"))) {
                 open++;
             }
         }

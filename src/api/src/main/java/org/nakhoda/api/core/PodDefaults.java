@@ -2,8 +2,8 @@ package org.nakhoda.api.core;
 
 import java.util.List;
 import java.util.Map;
-import org.nakhoda.api.catalogue.JsonTree;
-import org.nakhoda.api.pod.PodResources;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
+import org.nakhoda.api.pod.EffectivePodResources;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -19,13 +19,13 @@ public final class PodDefaults {
             return;
         }
         applyToSpec(spec);
-        if (JsonTree.number(spec, "terminationGracePeriodSeconds", 0) < 0) {
+        if (JsonTreeAccessors.number(spec, "terminationGracePeriodSeconds", 0) < 0) {
             spec.put("terminationGracePeriodSeconds", 1);
         }
-        JsonTree.defaultFlag(spec, "enableServiceLinks", true);
-        boolean hostNetwork = JsonTree.flag(spec, "hostNetwork");
+        JsonTreeAccessors.defaultFlag(spec, "enableServiceLinks", true);
+        boolean hostNetwork = JsonTreeAccessors.flag(spec, "hostNetwork");
         for (String list : CONTAINER_LISTS) {
-            for (ObjectNode container : JsonTree.objects(spec, list)) {
+            for (ObjectNode container : JsonTreeAccessors.objects(spec, list)) {
                 ContainerDefaults.requestsFromLimits(container);
                 if (hostNetwork) {
                     ContainerDefaults.hostPorts(container);
@@ -41,31 +41,32 @@ public final class PodDefaults {
      */
     private static void podLevel(ObjectNode spec) {
         if (!(spec.get("resources") instanceof ObjectNode resources)
-                || JsonTree.isEmpty(resources.path("limits")) && JsonTree.isEmpty(resources.path("requests"))) {
+                || JsonTreeAccessors.isEmpty(resources.path("limits"))
+                        && JsonTreeAccessors.isEmpty(resources.path("requests"))) {
             return;
         }
-        PodResources asked = PodResources.ofSpec(spec);
+        EffectivePodResources asked = EffectivePodResources.ofSpec(spec);
         asked.containerLimits()
                 .only(name -> hugePages(name) && !resources.path("requests").has(name))
                 .asMap()
                 .forEach((name, amount) -> defaultAmount(resources, "limits", name, amount.toString()));
-        if (JsonTree.isEmpty(resources.path("limits"))) {
+        if (JsonTreeAccessors.isEmpty(resources.path("limits"))) {
             return;
         }
         asked.containerRequests()
-                .only(name -> PodResources.ofWholePod(name) && !hugePages(name))
+                .only(name -> EffectivePodResources.ofWholePod(name) && !hugePages(name))
                 .asMap()
                 .forEach((name, amount) -> defaultAmount(resources, "requests", name, amount.toString()));
         for (Map.Entry<String, JsonNode> limit : resources.path("limits").properties()) {
-            if (PodResources.ofWholePod(limit.getKey())) {
-                defaultAmount(resources, "requests", limit.getKey(), JsonTree.scalar(limit.getValue()));
+            if (EffectivePodResources.ofWholePod(limit.getKey())) {
+                defaultAmount(resources, "requests", limit.getKey(), JsonTreeAccessors.scalar(limit.getValue()));
             }
         }
     }
 
     private static void defaultAmount(ObjectNode resources, String list, String name, String amount) {
         if (!resources.path(list).has(name)) {
-            JsonTree.child(resources, list).put(name, amount);
+            JsonTreeAccessors.child(resources, list).put(name, amount);
         }
     }
 
@@ -81,27 +82,27 @@ public final class PodDefaults {
     }
 
     private static void applyToSpec(ObjectNode spec) {
-        JsonTree.defaultText(spec, "restartPolicy", "Always");
-        JsonTree.defaultText(spec, "dnsPolicy", "ClusterFirst");
-        JsonTree.defaultText(spec, "schedulerName", "default-scheduler");
-        JsonTree.defaultNumber(spec, "terminationGracePeriodSeconds", 30);
-        JsonTree.child(spec, "securityContext");
+        JsonTreeAccessors.defaultText(spec, "restartPolicy", "Always");
+        JsonTreeAccessors.defaultText(spec, "dnsPolicy", "ClusterFirst");
+        JsonTreeAccessors.defaultText(spec, "schedulerName", "default-scheduler");
+        JsonTreeAccessors.defaultNumber(spec, "terminationGracePeriodSeconds", 30);
+        JsonTreeAccessors.child(spec, "securityContext");
         serviceAccount(spec);
         for (String list : CONTAINER_LISTS) {
-            for (ObjectNode container : JsonTree.objects(spec, list)) {
+            for (ObjectNode container : JsonTreeAccessors.objects(spec, list)) {
                 ContainerDefaults.apply(container);
             }
         }
-        for (ObjectNode volume : JsonTree.objects(spec, "volumes")) {
+        for (ObjectNode volume : JsonTreeAccessors.objects(spec, "volumes")) {
             VolumeDefaults.apply(volume);
         }
     }
 
     /** {@code serviceAccount} is the older name of {@code serviceAccountName}; both are shown. */
     private static void serviceAccount(ObjectNode spec) {
-        String name = JsonTree.text(spec, "serviceAccountName");
+        String name = JsonTreeAccessors.text(spec, "serviceAccountName");
         if (name.isEmpty()) {
-            name = JsonTree.text(spec, "serviceAccount");
+            name = JsonTreeAccessors.text(spec, "serviceAccount");
         }
         if (!name.isEmpty()) {
             spec.put("serviceAccountName", name).put("serviceAccount", name);

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
 import org.nakhoda.api.validation.NameValidation;
@@ -26,22 +26,23 @@ final class PodDeviceStatusValidation {
     static void validate(ObjectNode pod, FieldErrors errors) {
         Map<String, JsonNode> containers = new HashMap<>();
         for (String list : List.of("containers", "initContainers")) {
-            JsonTree.objects(pod.path("spec"), list).forEach(one -> containers.put(JsonTree.text(one, "name"), one));
+            JsonTreeAccessors.objects(pod.path("spec"), list)
+                    .forEach(one -> containers.put(JsonTreeAccessors.text(one, "name"), one));
         }
         claims(pod, errors);
         extendedClaim(pod.path("status").path("extendedResourceClaimStatus"), containers, errors);
         for (String list : List.of("containerStatuses", "initContainerStatuses", "ephemeralContainerStatuses")) {
             int index = 0;
-            for (ObjectNode status : JsonTree.objects(pod.path("status"), list)) {
+            for (ObjectNode status : JsonTreeAccessors.objects(pod.path("status"), list)) {
                 JsonNode allocated = status.path("allocatedResourcesStatus");
                 FieldPath path = STATUS.child(list).index(index++).child("allocatedResourcesStatus");
-                if (list.startsWith("ephemeral") && !JsonTree.isEmpty(allocated)) {
+                if (list.startsWith("ephemeral") && !JsonTreeAccessors.isEmpty(allocated)) {
                     errors.forbidden(path, "must not be specified in container status");
                     continue;
                 }
-                JsonNode container = containers.get(JsonTree.text(status, "name"));
+                JsonNode container = containers.get(JsonTreeAccessors.text(status, "name"));
                 for (int i = 0; i < allocated.size(); i++) {
-                    String name = JsonTree.text(allocated.get(i), "name");
+                    String name = JsonTreeAccessors.text(allocated.get(i), "name");
                     if (container != null && !uses(container, name)) {
                         errors.invalid(
                                 path.index(i).child("name"),
@@ -56,19 +57,19 @@ final class PodDeviceStatusValidation {
 
     private static void claims(ObjectNode pod, FieldErrors errors) {
         Set<String> declared = new HashSet<>();
-        JsonTree.objects(pod.path("spec"), "resourceClaims")
-                .forEach(claim -> declared.add(JsonTree.text(claim, "name")));
+        JsonTreeAccessors.objects(pod.path("spec"), "resourceClaims")
+                .forEach(claim -> declared.add(JsonTreeAccessors.text(claim, "name")));
         Set<String> seen = new HashSet<>();
         int index = 0;
-        for (ObjectNode claim : JsonTree.objects(pod.path("status"), "resourceClaimStatuses")) {
+        for (ObjectNode claim : JsonTreeAccessors.objects(pod.path("status"), "resourceClaimStatuses")) {
             FieldPath at = STATUS.child("resourceClaimStatuses").index(index++);
-            if (!declared.contains(JsonTree.text(claim, "name"))) {
+            if (!declared.contains(JsonTreeAccessors.text(claim, "name"))) {
                 errors.invalid(
                         at.child("name"),
                         claim.path("name"),
                         "must match the name of an entry in `spec.resourceClaims`");
             }
-            if (!seen.add(JsonTree.text(claim, "name"))) {
+            if (!seen.add(JsonTreeAccessors.text(claim, "name"))) {
                 errors.duplicate(at.child("name"), claim.path("name"));
             }
             if (claim.hasNonNull("resourceClaimName")) {
@@ -85,18 +86,21 @@ final class PodDeviceStatusValidation {
         if (ValueValidation.required(claim, "resourceClaimName", path, errors)) {
             name(claim, "resourceClaimName", NameValidation::subdomain, path, errors);
         }
-        if (JsonTree.isEmpty(claim.path("requestMappings"))) {
+        if (JsonTreeAccessors.isEmpty(claim.path("requestMappings"))) {
             errors.required(path.child("requestMappings"), "at least one request mapping is required");
         }
         Set<JsonNode> seen = new HashSet<>();
         int index = 0;
-        for (ObjectNode mapping : JsonTree.objects(claim, "requestMappings")) {
+        for (ObjectNode mapping : JsonTreeAccessors.objects(claim, "requestMappings")) {
             FieldPath at = path.child("requestMappings").index(index++);
-            JsonNode container = containers.get(JsonTree.text(mapping, "containerName"));
+            JsonNode container = containers.get(JsonTreeAccessors.text(mapping, "containerName"));
             if (container == null) {
                 errors.invalid(
                         at.child("containerName"), mapping.path("containerName"), "must match the name of a container");
-            } else if (!container.path("resources").path("requests").has(JsonTree.text(mapping, "resourceName"))) {
+            } else if (!container
+                    .path("resources")
+                    .path("requests")
+                    .has(JsonTreeAccessors.text(mapping, "resourceName"))) {
                 errors.invalid(
                         at.child("resourceName"),
                         mapping.path("resourceName"),
@@ -113,9 +117,9 @@ final class PodDeviceStatusValidation {
 
     private static void name(
             JsonNode parent, String field, UnaryOperator<String> rule, FieldPath path, FieldErrors errors) {
-        String error = rule.apply(JsonTree.text(parent, field));
+        String error = rule.apply(JsonTreeAccessors.text(parent, field));
         if (error != null) {
-            errors.invalid(path.child(field), JsonTree.text(parent, field), error);
+            errors.invalid(path.child(field), JsonTreeAccessors.text(parent, field), error);
         }
     }
 
@@ -123,26 +127,26 @@ final class PodDeviceStatusValidation {
         JsonNode resources = container.path("resources");
         return resources.path("requests").has(resource)
                 || resources.path("claims").valueStream().anyMatch(claim -> {
-                    String request = JsonTree.text(claim, "request");
-                    return resource.equals(
-                            "claim:" + JsonTree.text(claim, "name") + (request.isEmpty() ? "" : "/" + request));
+                    String request = JsonTreeAccessors.text(claim, "request");
+                    return resource.equals("claim:" + JsonTreeAccessors.text(claim, "name")
+                            + (request.isEmpty() ? "" : "/" + request));
                 });
     }
 
     private static void health(JsonNode resource, FieldPath path, FieldErrors errors) {
         Set<String> seen = new HashSet<>();
         int index = 0;
-        for (ObjectNode device : JsonTree.objects(resource, "resources")) {
+        for (ObjectNode device : JsonTreeAccessors.objects(resource, "resources")) {
             FieldPath at = path.child("resources").index(index++);
-            if (!HEALTH.contains(JsonTree.text(device, "health"))) {
+            if (!HEALTH.contains(JsonTreeAccessors.text(device, "health"))) {
                 errors.notSupported(at.child("health"), device.path("health"), HEALTH);
             }
             if (device.hasNonNull("message")
                     && ValueValidation.required(device, "message", at, errors)
-                    && JsonTree.text(device, "message").codePoints().count() > MAX_MESSAGE) {
+                    && JsonTreeAccessors.text(device, "message").codePoints().count() > MAX_MESSAGE) {
                 errors.tooLong(at.child("message"), MAX_MESSAGE);
             }
-            if (!seen.add(JsonTree.text(device, "resourceID"))) {
+            if (!seen.add(JsonTreeAccessors.text(device, "resourceID"))) {
                 errors.duplicate(at.child("resourceID"), device.path("resourceID"));
             }
         }

@@ -3,7 +3,7 @@ package org.nakhoda.api.core;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -46,10 +46,10 @@ public record PodReferences(
             JsonNode spec = pod.path("spec");
             spec.path("imagePullSecrets").forEach(secret -> add(secrets, secret.path("name")));
             for (String list : CONTAINERS) {
-                JsonTree.objects(spec, list).forEach(this::environment);
+                JsonTreeAccessors.objects(spec, list).forEach(this::environment);
             }
-            String podName = JsonTree.text(pod, "metadata", "name");
-            JsonTree.objects(spec, "volumes").forEach(volume -> volume(podName, volume));
+            String podName = JsonTreeAccessors.text(pod, "metadata", "name");
+            JsonTreeAccessors.objects(spec, "volumes").forEach(volume -> volume(podName, volume));
             spec.path("resourceClaims").forEach(claim -> add(resourceClaims, claim.path("resourceClaimName")));
             JsonNode status = pod.path("status");
             status.path("resourceClaimStatuses").forEach(claim -> add(resourceClaims, claim.path("resourceClaimName")));
@@ -81,7 +81,7 @@ public record PodReferences(
             }
             add(claims, volume.path("persistentVolumeClaim").path("claimName"));
             if (volume.path("ephemeral").isObject()) {
-                claims.add(podName + "-" + JsonTree.text(volume, "name"));
+                claims.add(podName + "-" + JsonTreeAccessors.text(volume, "name"));
             }
         }
 

@@ -3,8 +3,8 @@ package org.nakhoda.api.core;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.nakhoda.api.catalogue.JsonTree;
-import org.nakhoda.api.pod.PodResources;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
+import org.nakhoda.api.pod.EffectivePodResources;
 import org.nakhoda.api.pod.QosClass;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
@@ -29,8 +29,8 @@ public final class PodResizeValidation {
         if (old.path("metadata").path("annotations").has("kubernetes.io/config.mirror")) {
             errors.forbidden(FieldPath.ROOT.child("metadata"), "static pods cannot be resized");
         }
-        QosClass qosClass = PodResources.ofSpec(spec).qosClass();
-        if (qosClass != PodResources.ofSpec(before).qosClass()) {
+        QosClass qosClass = EffectivePodResources.ofSpec(spec).qosClass();
+        if (qosClass != EffectivePodResources.ofSpec(before).qosClass()) {
             errors.invalid(SPEC, qosClass.text(), "Pod QOS Class may not change as a result of resizing");
         }
         ObjectNode rest = ((ObjectNode) spec).deepCopy();
@@ -64,9 +64,9 @@ public final class PodResizeValidation {
     }
 
     private static boolean wouldRunAgain(ObjectNode initContainer, ObjectNode was) {
-        return !JsonTree.text(initContainer, "restartPolicy").equals("Always")
+        return !JsonTreeAccessors.text(initContainer, "restartPolicy").equals("Always")
                 && !ValueValidation.same(initContainer.path("resources"), was.path("resources"))
-                && initContainer.path("resizePolicy").valueStream().anyMatch(policy -> JsonTree.text(
+                && initContainer.path("resizePolicy").valueStream().anyMatch(policy -> JsonTreeAccessors.text(
                                 policy, "restartPolicy")
                         .equals("RestartContainer"));
     }
@@ -97,6 +97,6 @@ public final class PodResizeValidation {
                 owner.path("resources").path("claims"), was.path("resources").path("claims"))) {
             errors.forbidden(SPEC, "only cpu and memory resources are mutable");
         }
-        JsonTree.carry(was, owner, "resources");
+        JsonTreeAccessors.carry(was, owner, "resources");
     }
 }

@@ -4,7 +4,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
 import org.nakhoda.api.validation.IpFieldValidation;
@@ -59,7 +59,7 @@ public final class PodSpecValidation {
         if (!policy.isMissingNode() && !restartPolicies.contains(policy.asString(""))) {
             errors.notSupported(path.child("spec", "restartPolicy"), policy, restartPolicies);
         }
-        if (!JsonTree.isEmpty(template.path("spec").path("ephemeralContainers"))) {
+        if (!JsonTreeAccessors.isEmpty(template.path("spec").path("ephemeralContainers"))) {
             errors.forbidden(
                     path.child("spec", "ephemeralContainers"), "ephemeral containers not allowed in pod template");
         }
@@ -76,7 +76,7 @@ public final class PodSpecValidation {
 
     private void run() {
         Map<String, JsonNode> volumes = VolumeValidation.validate(spec.path("volumes"), path.child("volumes"), errors);
-        long gracePeriod = JsonTree.number(spec, "terminationGracePeriodSeconds", DEFAULT_GRACE_PERIOD);
+        long gracePeriod = JsonTreeAccessors.number(spec, "terminationGracePeriodSeconds", DEFAULT_GRACE_PERIOD);
         containers(new ContainerValidation(volumes, gracePeriod < 0 ? 1 : gracePeriod, errors));
         ValueValidation.oneOf(spec, "restartPolicy", List.of("Always", "OnFailure", "Never"), path, errors);
         ValueValidation.oneOf(spec, "dnsPolicy", DNS_POLICIES, path, errors);
@@ -90,7 +90,7 @@ public final class PodSpecValidation {
         name("priorityClassName", NameValidation::subdomain);
         name("runtimeClassName", NameValidation::subdomain);
         ValueValidation.oneOf(spec, "preemptionPolicy", List.of("Never", "PreemptLowerPriority"), path, errors);
-        ResourceValidation.amounts(spec.path("overhead"), path.child("overhead"), errors);
+        ResourceRequirementsValidation.amounts(spec.path("overhead"), path.child("overhead"), errors);
         gates("readinessGates", "conditionType");
         gates("schedulingGates", "name");
         MetadataValidation.labels(spec.path("nodeSelector"), path.child("nodeSelector"), errors);
@@ -100,8 +100,8 @@ public final class PodSpecValidation {
                 spec.path("topologySpreadConstraints"), path.child("topologySpreadConstraints"), errors);
         dns(spec.path("dnsConfig"), path.child("dnsConfig"));
         hostAliases();
-        SecurityValidation.pod(spec, path, errors);
-        ResourceValidation.podLevel(spec, path, errors);
+        SecurityContextValidation.pod(spec, path, errors);
+        ResourceRequirementsValidation.podLevel(spec, path, errors);
     }
 
     private void hostnameOverride() {
@@ -114,7 +114,7 @@ public final class PodSpecValidation {
                 errors.forbidden(at, "may not be specified when " + rival + " is true");
             }
         }
-        String name = JsonTree.text(spec, "hostnameOverride");
+        String name = JsonTreeAccessors.text(spec, "hostnameOverride");
         if (name.length() > LONGEST_HOST_NAME) {
             errors.tooLong(at, LONGEST_HOST_NAME);
         }
@@ -128,9 +128,9 @@ public final class PodSpecValidation {
     private void gates(String list, String field) {
         Set<String> seen = new HashSet<>();
         int index = 0;
-        for (ObjectNode gate : JsonTree.objects(spec, list)) {
+        for (ObjectNode gate : JsonTreeAccessors.objects(spec, list)) {
             FieldPath at = path.child(list).index(index++);
-            String name = JsonTree.text(gate, field);
+            String name = JsonTreeAccessors.text(gate, field);
             String fault = NameValidation.qualified(name);
             boolean readiness = list.equals("readinessGates");
             if (fault != null) {
@@ -142,7 +142,7 @@ public final class PodSpecValidation {
     }
 
     private void name(String field, NameValidation.Rule rule) {
-        String value = JsonTree.text(spec, field);
+        String value = JsonTreeAccessors.text(spec, field);
         String fault = value.isEmpty() ? null : rule.fault(value);
         if (fault != null) {
             errors.invalid(path.child(field), value, fault);
@@ -150,15 +150,15 @@ public final class PodSpecValidation {
     }
 
     private void containers(ContainerValidation validation) {
-        if (JsonTree.isEmpty(spec.path("containers"))) {
+        if (JsonTreeAccessors.isEmpty(spec.path("containers"))) {
             errors.required(path.child("containers"), "");
         }
         Set<String> names = new HashSet<>();
         for (String list : List.of("containers", "initContainers", "ephemeralContainers")) {
             int index = 0;
-            for (ObjectNode container : JsonTree.objects(spec, list)) {
+            for (ObjectNode container : JsonTreeAccessors.objects(spec, list)) {
                 FieldPath at = path.child(list).index(index++);
-                String name = JsonTree.text(container, "name");
+                String name = JsonTreeAccessors.text(container, "name");
                 if (name.isEmpty()) {
                     errors.required(at.child("name"), "");
                 } else {
@@ -176,7 +176,8 @@ public final class PodSpecValidation {
                 }
                 boolean probes = list.equals("containers")
                         || list.equals("initContainers")
-                                && JsonTree.text(container, "restartPolicy").equals("Always");
+                                && JsonTreeAccessors.text(container, "restartPolicy")
+                                        .equals("Always");
                 validation.validate(container, at, probes);
                 validation.restarts(container, at);
             }
@@ -184,7 +185,7 @@ public final class PodSpecValidation {
         for (String list : List.of("containers", "initContainers")) {
             conflicts(list);
         }
-        if (JsonTree.flag(spec, "hostNetwork")) {
+        if (JsonTreeAccessors.flag(spec, "hostNetwork")) {
             hostPorts();
         }
     }
@@ -200,19 +201,19 @@ public final class PodSpecValidation {
             errors.forbidden(at.child("restartPolicy"), NOT_EPHEMERAL_RULE);
         }
         int index = 0;
-        for (ObjectNode mount : JsonTree.objects(container, "volumeMounts")) {
+        for (ObjectNode mount : JsonTreeAccessors.objects(container, "volumeMounts")) {
             FieldPath one = at.child("volumeMounts").index(index++);
             for (String field : List.of("subPath", "subPathExpr")) {
-                if (!JsonTree.text(mount, field).isEmpty()) {
+                if (!JsonTreeAccessors.text(mount, field).isEmpty()) {
                     errors.forbidden(one.child(field), NOT_EPHEMERAL_RULE);
                 }
             }
         }
-        String target = JsonTree.text(container, "targetContainerName");
+        String target = JsonTreeAccessors.text(container, "targetContainerName");
         boolean known = target.isEmpty();
         for (String list : List.of("containers", "initContainers")) {
-            for (ObjectNode other : JsonTree.objects(spec, list)) {
-                known |= JsonTree.text(other, "name").equals(target);
+            for (ObjectNode other : JsonTreeAccessors.objects(spec, list)) {
+                known |= JsonTreeAccessors.text(other, "name").equals(target);
             }
         }
         if (!known) {
@@ -224,15 +225,15 @@ public final class PodSpecValidation {
     private void conflicts(String list) {
         Set<String> taken = new HashSet<>();
         int index = 0;
-        for (ObjectNode container : JsonTree.objects(spec, list)) {
+        for (ObjectNode container : JsonTreeAccessors.objects(spec, list)) {
             FieldPath at = path.child(list).index(index++).child("ports");
             int position = 0;
-            for (ObjectNode port : JsonTree.objects(container, "ports")) {
+            for (ObjectNode port : JsonTreeAccessors.objects(container, "ports")) {
                 FieldPath one = at.index(position++).child("hostPort");
-                String protocol = JsonTree.text(port, "protocol");
-                long number = JsonTree.number(port, "hostPort", 0);
-                String shown =
-                        (protocol.isEmpty() ? "TCP" : protocol) + "/" + JsonTree.text(port, "hostIP") + "/" + number;
+                String protocol = JsonTreeAccessors.text(port, "protocol");
+                long number = JsonTreeAccessors.number(port, "hostPort", 0);
+                String shown = (protocol.isEmpty() ? "TCP" : protocol) + "/" + JsonTreeAccessors.text(port, "hostIP")
+                        + "/" + number;
                 if (number != 0 && !taken.add(shown)) {
                     errors.duplicate(one, port.stringNode(shown));
                 }
@@ -243,11 +244,11 @@ public final class PodSpecValidation {
     /** On the host's network a container port is a host port, whatever else was said. */
     private void hostPorts() {
         int container = 0;
-        for (ObjectNode one : JsonTree.objects(spec, "containers")) {
+        for (ObjectNode one : JsonTreeAccessors.objects(spec, "containers")) {
             int index = 0;
-            for (ObjectNode port : JsonTree.objects(one, "ports")) {
-                long host = JsonTree.number(port, "hostPort", 0);
-                if (host != 0 && host != JsonTree.number(port, "containerPort", 0)) {
+            for (ObjectNode port : JsonTreeAccessors.objects(one, "ports")) {
+                long host = JsonTreeAccessors.number(port, "hostPort", 0);
+                if (host != 0 && host != JsonTreeAccessors.number(port, "containerPort", 0)) {
                     errors.invalid(
                             path.child("containers")
                                     .index(container)
@@ -264,10 +265,10 @@ public final class PodSpecValidation {
     }
 
     private void dns(JsonNode config, FieldPath at) {
-        if (JsonTree.text(spec, "dnsPolicy").equals("None")) {
+        if (JsonTreeAccessors.text(spec, "dnsPolicy").equals("None")) {
             if (!config.isObject()) {
                 errors.required(at, "must provide `dnsConfig` when `dnsPolicy` is None");
-            } else if (JsonTree.isEmpty(config.path("nameservers"))) {
+            } else if (JsonTreeAccessors.isEmpty(config.path("nameservers"))) {
                 errors.required(
                         at.child("nameservers"), "must provide at least one DNS nameserver when `dnsPolicy` is None");
             }
@@ -285,8 +286,8 @@ public final class PodSpecValidation {
         }
         searches(config.path("searches"), at.child("searches"));
         index = 0;
-        for (ObjectNode option : JsonTree.objects(config, "options")) {
-            if (JsonTree.text(option, "name").isEmpty()) {
+        for (ObjectNode option : JsonTreeAccessors.objects(config, "options")) {
+            if (JsonTreeAccessors.text(option, "name").isEmpty()) {
                 errors.required(at.child("options").index(index), "must not be empty");
             }
             index++;
@@ -320,9 +321,9 @@ public final class PodSpecValidation {
 
     private void hostAliases() {
         int index = 0;
-        for (ObjectNode alias : JsonTree.objects(spec, "hostAliases")) {
+        for (ObjectNode alias : JsonTreeAccessors.objects(spec, "hostAliases")) {
             FieldPath at = path.child("hostAliases").index(index++);
-            IpFieldValidation.address(JsonTree.text(alias, "ip"), at.child("ip"), errors);
+            IpFieldValidation.address(JsonTreeAccessors.text(alias, "ip"), at.child("ip"), errors);
             int name = 0;
             for (JsonNode hostname : alias.path("hostnames")) {
                 String fault = NameValidation.subdomain(hostname.asString(""));

@@ -2,8 +2,8 @@ package org.nakhoda.api.core;
 
 import java.util.HashSet;
 import java.util.Set;
-import org.nakhoda.api.catalogue.JsonTree;
-import org.nakhoda.api.pod.TerminatedContainers;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
+import org.nakhoda.api.pod.TerminatedContainerStatusRule;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
 import org.nakhoda.api.validation.IpFieldValidation;
@@ -22,18 +22,18 @@ final class PodStatusValidation {
         JsonNode status = pod.path("status");
         JsonNode before = old.path("status");
         errors.addNew(status, before, PodStatusValidation::conditions);
-        String nominated = JsonTree.text(status, "nominatedNodeName");
+        String nominated = JsonTreeAccessors.text(status, "nominatedNodeName");
         String fault = nominated.isEmpty() ? null : NameValidation.subdomain(nominated);
         if (fault != null) {
             errors.invalid(STATUS.child("nominatedNodeName"), nominated, fault);
         }
         if (!nominated.isEmpty()
-                && !nominated.equals(JsonTree.text(before, "nominatedNodeName"))
-                && !JsonTree.text(old, "spec", "nodeName").isEmpty()) {
+                && !nominated.equals(JsonTreeAccessors.text(before, "nominatedNodeName"))
+                && !JsonTreeAccessors.text(old, "spec", "nodeName").isEmpty()) {
             errors.forbidden(
                     STATUS.child("nominatedNodeName"), "may not be set on pods that are already bound to a node");
         }
-        for (TerminatedContainers.Reversal reversal : TerminatedContainers.reversals(pod, old)) {
+        for (TerminatedContainerStatusRule.Reversal reversal : TerminatedContainerStatusRule.reversals(pod, old)) {
             errors.forbidden(
                     STATUS.child(reversal.list()).index(reversal.index()).child("state"),
                     "may not be transitioned to non-terminated state");
@@ -42,8 +42,9 @@ final class PodStatusValidation {
         ValueValidation.immutable(status, before, "qosClass", STATUS, errors);
         addresses(status, before, "podIPs", errors);
         addresses(status, before, "hostIPs", errors);
-        if (!JsonTree.isEmpty(status.path("hostIPs"))
-                && !JsonTree.text(status.path("hostIPs").path(0), "ip").equals(JsonTree.text(status, "hostIP"))) {
+        if (!JsonTreeAccessors.isEmpty(status.path("hostIPs"))
+                && !JsonTreeAccessors.text(status.path("hostIPs").path(0), "ip")
+                        .equals(JsonTreeAccessors.text(status, "hostIP"))) {
             errors.invalid(
                     STATUS.child("hostIPs").index(0).child("ip"),
                     status.path("hostIPs").path(0).path("ip"),
@@ -54,10 +55,10 @@ final class PodStatusValidation {
 
     private static void conditions(JsonNode status, FieldErrors errors) {
         int index = 0;
-        for (ObjectNode condition : JsonTree.objects(status, "conditions")) {
+        for (ObjectNode condition : JsonTreeAccessors.objects(status, "conditions")) {
             ValueValidation.notNegative(
                     condition, "observedGeneration", STATUS.child("conditions").index(index), errors);
-            String type = JsonTree.text(condition, "type");
+            String type = JsonTreeAccessors.text(condition, "type");
             String fault = NameValidation.qualified(type);
             if (fault != null) {
                 // where Kubernetes looks for it, too
@@ -70,12 +71,12 @@ final class PodStatusValidation {
     /** One of each family; what was there before may stay as it is. */
     private static void addresses(JsonNode status, JsonNode before, String field, FieldErrors errors) {
         Set<String> known = new HashSet<>();
-        JsonTree.objects(before, field).forEach(address -> known.add(JsonTree.text(address, "ip")));
+        JsonTreeAccessors.objects(before, field).forEach(address -> known.add(JsonTreeAccessors.text(address, "ip")));
         int index = 0;
         int ofFour = 0;
         int ofSix = 0;
-        for (ObjectNode address : JsonTree.objects(status, field)) {
-            String ip = JsonTree.text(address, "ip");
+        for (ObjectNode address : JsonTreeAccessors.objects(status, field)) {
+            String ip = JsonTreeAccessors.text(address, "ip");
             if (!known.contains(ip)) {
                 IpFieldValidation.address(ip, STATUS.child(field).index(index), errors);
             }

@@ -2,9 +2,9 @@ package org.nakhoda.api.core;
 
 import java.time.Instant;
 import java.util.List;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ObjectStrategy;
-import org.nakhoda.api.pod.PodResources;
+import org.nakhoda.api.pod.EffectivePodResources;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
 import tools.jackson.databind.JsonNode;
@@ -28,8 +28,8 @@ final class PodStrategy extends ObjectStrategy {
 
     /** The older field is the first of the newer list, and wins. */
     private static void addresses(ObjectNode status) {
-        String one = JsonTree.text(status, "podIP");
-        String first = JsonTree.text(status.path("podIPs").path(0), "ip");
+        String one = JsonTreeAccessors.text(status, "podIP");
+        String first = JsonTreeAccessors.text(status.path("podIPs").path(0), "ip");
         if (one.isEmpty() && !first.isEmpty()) {
             status.put("podIP", first);
         } else if (!one.isEmpty() && !one.equals(first)) {
@@ -40,11 +40,13 @@ final class PodStrategy extends ObjectStrategy {
     @Override
     public void prepareForCreate(ObjectNode pod, Instant now) {
         super.prepareForCreate(pod, now);
-        MatchLabelKeys.merge(pod);
+        MatchLabelKeysMerger.merge(pod);
         ObjectNode status = pod.putObject("status");
         status.put("phase", "Pending");
-        status.put("qosClass", PodResources.ofSpec(pod.path("spec")).qosClass().text());
-        if (!JsonTree.isEmpty(pod.path("spec").path("schedulingGates"))) {
+        status.put(
+                "qosClass",
+                EffectivePodResources.ofSpec(pod.path("spec")).qosClass().text());
+        if (!JsonTreeAccessors.isEmpty(pod.path("spec").path("schedulingGates"))) {
             status.putArray("conditions")
                     .addObject()
                     .put("type", "PodScheduled")
@@ -64,9 +66,9 @@ final class PodStrategy extends ObjectStrategy {
     @Override
     public void prepareForStatusUpdate(ObjectNode pod, ObjectNode old, Instant now) {
         super.prepareForStatusUpdate(pod, old, now);
-        ObjectNode status = JsonTree.child(pod, "status");
-        if (JsonTree.text(status, "qosClass").isEmpty()) {
-            JsonTree.carry(JsonTree.child(old, "status"), status, "qosClass");
+        ObjectNode status = JsonTreeAccessors.child(pod, "status");
+        if (JsonTreeAccessors.text(status, "qosClass").isEmpty()) {
+            JsonTreeAccessors.carry(JsonTreeAccessors.child(old, "status"), status, "qosClass");
         }
     }
 
@@ -75,7 +77,7 @@ final class PodStrategy extends ObjectStrategy {
         super.validate(pod, errors);
         PodAnnotationValidation.validate(pod, ANNOTATIONS, errors);
         PodSpecValidation.validate(pod.path("spec"), FieldPath.of("spec"), errors);
-        if (JsonTree.text(pod, "spec", "serviceAccountName").isEmpty()) {
+        if (JsonTreeAccessors.text(pod, "spec", "serviceAccountName").isEmpty()) {
             tokensOfNobody(pod.path("spec").path("volumes"), errors);
         }
     }
@@ -105,13 +107,14 @@ final class PodStrategy extends ObjectStrategy {
         FieldPath path = FieldPath.of("spec");
         JsonNode mirror = pod.path("metadata").path("annotations").path(PodAnnotationValidation.MIRROR);
         PodAnnotationValidation.matchFieldsOfPod(pod, path, errors);
-        if (!mirror.isMissingNode() && !JsonTree.isEmpty(spec.path("resourceClaims"))) {
+        if (!mirror.isMissingNode() && !JsonTreeAccessors.isEmpty(spec.path("resourceClaims"))) {
             errors.forbidden(path.child("resourceClaims"), "cannot be set in a mirror pod");
         }
-        if (!JsonTree.isEmpty(spec.path("ephemeralContainers"))) {
+        if (!JsonTreeAccessors.isEmpty(spec.path("ephemeralContainers"))) {
             errors.forbidden(path.child("ephemeralContainers"), "cannot be set on create");
         }
-        if (!JsonTree.text(spec, "nodeName").isEmpty() && !JsonTree.isEmpty(spec.path("schedulingGates"))) {
+        if (!JsonTreeAccessors.text(spec, "nodeName").isEmpty()
+                && !JsonTreeAccessors.isEmpty(spec.path("schedulingGates"))) {
             errors.forbidden(path.child("nodeName"), "cannot be set until all schedulingGates have been cleared");
         }
     }
@@ -148,11 +151,13 @@ final class PodStrategy extends ObjectStrategy {
     /** A pod that no node has, or that has ended, is not waited for. */
     @Override
     public long gracePeriodSeconds(ObjectNode pod, Long requested) {
-        long period =
-                requested != null ? requested : JsonTree.number(pod.path("spec"), "terminationGracePeriodSeconds", 30);
-        String phase = JsonTree.text(pod, "status", "phase");
-        boolean nobodyWaits =
-                JsonTree.text(pod, "spec", "nodeName").isEmpty() || phase.equals("Succeeded") || phase.equals("Failed");
+        long period = requested != null
+                ? requested
+                : JsonTreeAccessors.number(pod.path("spec"), "terminationGracePeriodSeconds", 30);
+        String phase = JsonTreeAccessors.text(pod, "status", "phase");
+        boolean nobodyWaits = JsonTreeAccessors.text(pod, "spec", "nodeName").isEmpty()
+                || phase.equals("Succeeded")
+                || phase.equals("Failed");
         return nobodyWaits ? 0 : period < 0 ? 1 : period;
     }
 }

@@ -1,6 +1,6 @@
 package org.nakhoda.api.core;
 
-import org.nakhoda.api.catalogue.Columns;
+import org.nakhoda.api.catalogue.ColumnFactories;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.schema.BuiltinSchemas;
 
@@ -15,17 +15,17 @@ public final class PodTemplateKind {
                 .schema(BuiltinSchemas.of("io.k8s.api.core.v1.PodTemplate"))
                 .strategy(new PodTemplateStrategy())
                 .columns(
-                        Columns.NAME,
-                        Columns.text(
+                        ColumnFactories.NAME,
+                        ColumnFactories.text(
                                 "Containers",
                                 "Names of the containers",
                                 o -> WorkloadColumns.containers(o.path("template"))),
-                        Columns.text(
+                        ColumnFactories.text(
                                 "Images", "Images of the containers", o -> WorkloadColumns.images(o.path("template"))),
-                        Columns.text(
+                        ColumnFactories.text(
                                 "Pod Labels",
                                 "Labels of the template",
-                                o -> Columns.labels(
+                                o -> ColumnFactories.labels(
                                         o.path("template").path("metadata").path("labels"))))
                 .build();
     }

@@ -2,7 +2,7 @@ package org.nakhoda.api.core;
 
 import java.util.List;
 import java.util.Map;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
 import org.nakhoda.api.validation.ValueValidation;
@@ -32,16 +32,16 @@ public final class PodUpdateValidation {
 
         ObjectNode rest = ((ObjectNode) spec).deepCopy();
         ObjectNode was = (ObjectNode) before;
-        JsonTree.carry(was, rest, "activeDeadlineSeconds");
-        JsonTree.carry(was, rest, "tolerations");
-        JsonTree.carry(was, rest, "schedulingGates");
-        if (JsonTree.number(was, "terminationGracePeriodSeconds", 0) < 0
-                && JsonTree.number(rest, "terminationGracePeriodSeconds", 0) == 1) {
-            JsonTree.carry(was, rest, "terminationGracePeriodSeconds");
+        JsonTreeAccessors.carry(was, rest, "activeDeadlineSeconds");
+        JsonTreeAccessors.carry(was, rest, "tolerations");
+        JsonTreeAccessors.carry(was, rest, "schedulingGates");
+        if (JsonTreeAccessors.number(was, "terminationGracePeriodSeconds", 0) < 0
+                && JsonTreeAccessors.number(rest, "terminationGracePeriodSeconds", 0) == 1) {
+            JsonTreeAccessors.carry(was, rest, "terminationGracePeriodSeconds");
         }
-        if (!JsonTree.isEmpty(was.path("schedulingGates"))) {
+        if (!JsonTreeAccessors.isEmpty(was.path("schedulingGates"))) {
             GatedPodUpdateValidation.validate(spec, was, errors);
-            JsonTree.carry(was, rest, "nodeSelector");
+            JsonTreeAccessors.carry(was, rest, "nodeSelector");
             GatedPodUpdateValidation.takeBack(rest, was);
         }
         for (String list : List.of("containers", "initContainers")) {
@@ -67,8 +67,8 @@ public final class PodUpdateValidation {
         for (int i = 0; i < containers.size(); i++) {
             if (containers.get(i) instanceof ObjectNode container
                     && before.get(i) instanceof ObjectNode was
-                    && !JsonTree.text(container, "image").isEmpty()) {
-                JsonTree.carry(was, container, "image");
+                    && !JsonTreeAccessors.text(container, "image").isEmpty()) {
+                JsonTreeAccessors.carry(was, container, "image");
             }
         }
         return true;
@@ -76,7 +76,7 @@ public final class PodUpdateValidation {
 
     private static void activeDeadline(JsonNode spec, JsonNode before, FieldErrors errors) {
         FieldPath path = SPEC.child("activeDeadlineSeconds");
-        long was = JsonTree.number(before, "activeDeadlineSeconds", Long.MAX_VALUE);
+        long was = JsonTreeAccessors.number(before, "activeDeadlineSeconds", Long.MAX_VALUE);
         JsonNode value = spec.path("activeDeadlineSeconds");
         if (value.isMissingNode()) {
             if (was != Long.MAX_VALUE) {
@@ -89,13 +89,13 @@ public final class PodUpdateValidation {
 
     /** Each old toleration must still be there; how long it tolerates may change. */
     private static void addedOnly(JsonNode tolerations, JsonNode before, FieldErrors errors) {
-        for (ObjectNode old : JsonTree.objects(before)) {
+        for (ObjectNode old : JsonTreeAccessors.objects(before)) {
             boolean found = false;
-            for (ObjectNode one : JsonTree.objects(tolerations)) {
-                found |= JsonTree.text(old, "key").equals(JsonTree.text(one, "key"))
-                        && JsonTree.text(old, "operator").equals(JsonTree.text(one, "operator"))
-                        && JsonTree.text(old, "value").equals(JsonTree.text(one, "value"))
-                        && JsonTree.text(old, "effect").equals(JsonTree.text(one, "effect"));
+            for (ObjectNode one : JsonTreeAccessors.objects(tolerations)) {
+                found |= JsonTreeAccessors.text(old, "key").equals(JsonTreeAccessors.text(one, "key"))
+                        && JsonTreeAccessors.text(old, "operator").equals(JsonTreeAccessors.text(one, "operator"))
+                        && JsonTreeAccessors.text(old, "value").equals(JsonTreeAccessors.text(one, "value"))
+                        && JsonTreeAccessors.text(old, "effect").equals(JsonTreeAccessors.text(one, "effect"));
             }
             if (!found) {
                 errors.forbidden(
@@ -116,8 +116,8 @@ public final class PodUpdateValidation {
             if (!known) {
                 errors.forbidden(
                         SPEC.child("schedulingGates").index(index).child("name"),
-                        "only deletion is allowed, but found new scheduling gate '" + JsonTree.text(gate, "name")
-                                + "'");
+                        "only deletion is allowed, but found new scheduling gate '"
+                                + JsonTreeAccessors.text(gate, "name") + "'");
             }
             index++;
         }

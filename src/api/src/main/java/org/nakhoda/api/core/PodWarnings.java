@@ -9,7 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.api.validation.FieldPath;
 import org.nakhoda.api.validation.NameValidation;
@@ -61,7 +61,7 @@ public final class PodWarnings {
     }
 
     private void name(JsonNode object, String use) {
-        String fault = NameValidation.label(JsonTree.text(object, "metadata", "name"));
+        String fault = NameValidation.label(JsonTreeAccessors.text(object, "metadata", "name"));
         if (fault != null) {
             warnings.add("metadata.name: this is used in " + use + ", which can result in surprising behavior; "
                     + "a DNS label is recommended: [" + fault + "]");
@@ -92,12 +92,12 @@ public final class PodWarnings {
         }
         for (String list : PodDefaults.CONTAINER_LISTS) {
             int index = 0;
-            for (ObjectNode container : JsonTree.objects(spec, list)) {
+            for (ObjectNode container : JsonTreeAccessors.objects(spec, list)) {
                 container(container, at.child(list).index(index++));
             }
         }
         warnings.addAll(PortWarnings.ofPod(spec, at));
-        if (JsonTree.number(spec, "terminationGracePeriodSeconds", 0) < 0) {
+        if (JsonTreeAccessors.number(spec, "terminationGracePeriodSeconds", 0) < 0) {
             warn(
                     at.child("terminationGracePeriodSeconds"),
                     "must be >= 0; negative values are invalid and will be treated as 1");
@@ -114,13 +114,13 @@ public final class PodWarnings {
 
     private void nodeAffinity(JsonNode affinity, FieldPath at) {
         int index = 0;
-        for (ObjectNode term : JsonTree.objects(affinity.path(REQUIRED), "nodeSelectorTerms")) {
+        for (ObjectNode term : JsonTreeAccessors.objects(affinity.path(REQUIRED), "nodeSelectorTerms")) {
             FieldPath one = at.child(REQUIRED, "nodeSelectorTerms").index(index++);
             warnings.addAll(
                     DeprecatedNodeLabels.ofExpressions(term.path("matchExpressions"), one.child("matchExpressions")));
         }
         index = 0;
-        for (ObjectNode term : JsonTree.objects(affinity, PREFERRED)) {
+        for (ObjectNode term : JsonTreeAccessors.objects(affinity, PREFERRED)) {
             FieldPath one = at.child(PREFERRED).index(index++).child("preference", "matchExpressions");
             warnings.addAll(
                     DeprecatedNodeLabels.ofExpressions(term.path("preference").path("matchExpressions"), one));
@@ -129,14 +129,14 @@ public final class PodWarnings {
 
     private void podAffinity(JsonNode affinity, FieldPath at) {
         int index = 0;
-        for (ObjectNode term : JsonTree.objects(affinity, REQUIRED)) {
+        for (ObjectNode term : JsonTreeAccessors.objects(affinity, REQUIRED)) {
             if (!term.has("labelSelector")) {
                 warn(at.child(REQUIRED).index(index).child("labelSelector"), NO_SELECTOR);
             }
             index++;
         }
         index = 0;
-        for (ObjectNode term : JsonTree.objects(affinity, PREFERRED)) {
+        for (ObjectNode term : JsonTreeAccessors.objects(affinity, PREFERRED)) {
             if (!term.path("podAffinityTerm").has("labelSelector")) {
                 warn(at.child(PREFERRED).index(index).child("podAffinityTerm", "labelSelector"), NO_SELECTOR);
             }
@@ -146,9 +146,9 @@ public final class PodWarnings {
 
     private void spread(FieldPath at) {
         int index = 0;
-        for (ObjectNode constraint : JsonTree.objects(spec, "topologySpreadConstraints")) {
+        for (ObjectNode constraint : JsonTreeAccessors.objects(spec, "topologySpreadConstraints")) {
             FieldPath one = at.index(index++);
-            String key = JsonTree.text(constraint, "topologyKey");
+            String key = JsonTreeAccessors.text(constraint, "topologyKey");
             if (DeprecatedNodeLabels.deprecation(key) != null) {
                 warn(one.child("topologyKey"), key + " is " + DeprecatedNodeLabels.deprecation(key));
             }
@@ -164,8 +164,8 @@ public final class PodWarnings {
         }
         Set<String> seen = new HashSet<>();
         int index = 0;
-        for (ObjectNode one : JsonTree.objects(spec, list)) {
-            String value = JsonTree.text(one, field);
+        for (ObjectNode one : JsonTreeAccessors.objects(spec, list)) {
+            String value = JsonTreeAccessors.text(one, field);
             if (!seen.add(value)) {
                 warn(at.child(list).index(index).child(field), "duplicate " + field + " \"" + value + "\"");
             }
@@ -175,8 +175,8 @@ public final class PodWarnings {
 
     private void emptySecretNames(FieldPath at) {
         int index = 0;
-        for (ObjectNode secret : JsonTree.objects(spec, "imagePullSecrets")) {
-            if (JsonTree.text(secret, "name").isEmpty()) {
+        for (ObjectNode secret : JsonTreeAccessors.objects(spec, "imagePullSecrets")) {
+            if (JsonTreeAccessors.text(secret, "name").isEmpty()) {
                 warn(at.child("imagePullSecrets").index(index).child("name"), "invalid empty name \"\"");
             }
             index++;
@@ -188,19 +188,19 @@ public final class PodWarnings {
             if (amounts.has(name) && isFraction(amounts.path(name))) {
                 warn(
                         at.key(name),
-                        "fractional byte value \"" + JsonTree.scalar(amounts.path(name))
+                        "fractional byte value \"" + JsonTreeAccessors.scalar(amounts.path(name))
                                 + "\" is invalid, must be an integer");
             }
         }
     }
 
     static boolean isFraction(JsonNode amount) {
-        Quantity quantity = ResourceValidation.quantity(amount);
+        Quantity quantity = ResourceRequirementsValidation.quantity(amount);
         return quantity != null && !quantity.isWhole();
     }
 
     private void container(ObjectNode container, FieldPath at) {
-        String name = JsonTree.text(container, "name");
+        String name = JsonTreeAccessors.text(container, "name");
         JsonNode security = container.path("securityContext");
         if (annotations.has(CONTAINER_SECCOMP + name) && !security.has("seccompProfile")) {
             warn(annotation(CONTAINER_SECCOMP + name), USE_SECCOMP);
@@ -222,9 +222,9 @@ public final class PodWarnings {
     private void hidden(JsonNode variables, FieldPath at) {
         Set<String> seen = new HashSet<>();
         int index = 0;
-        for (ObjectNode variable : JsonTree.objects(variables)) {
-            String name = JsonTree.text(variable, "name");
-            String value = JsonTree.text(variable, "value");
+        for (ObjectNode variable : JsonTreeAccessors.objects(variables)) {
+            String name = JsonTreeAccessors.text(variable, "name");
+            String value = JsonTreeAccessors.text(variable, "value");
             String reference = "$(" + name + ")";
             boolean extended = !variable.has("valueFrom") && !value.equals(reference) && value.contains(reference);
             if (!seen.add(name) && !extended) {

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.validation.FieldPath;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -22,10 +22,10 @@ final class PortWarnings {
         PortWarnings all = new PortWarnings();
         for (String list : PodDefaults.CONTAINER_LISTS) {
             int index = 0;
-            for (ObjectNode container : JsonTree.objects(spec, list)) {
+            for (ObjectNode container : JsonTreeAccessors.objects(spec, list)) {
                 FieldPath at = path.child(list).index(index++).child("ports");
                 int position = 0;
-                for (ObjectNode port : JsonTree.objects(container, "ports")) {
+                for (ObjectNode port : JsonTreeAccessors.objects(container, "ports")) {
                     all.port(port, at.index(position++));
                 }
             }
@@ -34,13 +34,14 @@ final class PortWarnings {
     }
 
     private void port(ObjectNode port, FieldPath path) {
-        DeclaredPort stated =
-                new DeclaredPort(path, JsonTree.text(port, "hostIP"), JsonTree.number(port, "hostPort", 0));
-        long number = JsonTree.number(port, "containerPort", 0);
-        String protocol = JsonTree.text(port, "protocol");
+        DeclaredPort stated = new DeclaredPort(
+                path, JsonTreeAccessors.text(port, "hostIP"), JsonTreeAccessors.number(port, "hostPort", 0));
+        long number = JsonTreeAccessors.number(port, "containerPort", 0);
+        String protocol = JsonTreeAccessors.text(port, "protocol");
         if (!stated.hostIp().isEmpty() && stated.hostPort() == 0) {
-            warnings.add(path + ": hostIP set without hostPort: {Name:" + JsonTree.text(port, "name") + " HostPort:0"
-                    + " ContainerPort:" + number + " Protocol:" + protocol + " HostIP:" + stated.hostIp() + "}");
+            warnings.add(path + ": hostIP set without hostPort: {Name:" + JsonTreeAccessors.text(port, "name")
+                    + " HostPort:0" + " ContainerPort:" + number + " Protocol:" + protocol + " HostIP:"
+                    + stated.hostIp() + "}");
         }
         List<DeclaredPort> others = ports.computeIfAbsent(number + "/" + protocol, key -> new ArrayList<>(1));
         for (DeclaredPort other : others) {

@@ -2,7 +2,7 @@ package org.nakhoda.api.core;
 
 import java.util.List;
 import java.util.regex.Pattern;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
 import org.nakhoda.api.validation.ValueValidation;
@@ -30,7 +30,7 @@ final class ProbeValidation {
         }
         ValueValidation.positive(probe, "terminationGracePeriodSeconds", path, errors);
         boolean onceIsEnough = !field.equals("readinessProbe");
-        if (onceIsEnough && JsonTree.number(probe, "successThreshold", 1) != 1) {
+        if (onceIsEnough && JsonTreeAccessors.number(probe, "successThreshold", 1) != 1) {
             errors.invalid(path.child("successThreshold"), probe.path("successThreshold"), "must be 1");
         }
         if (field.equals("readinessProbe") && probe.has("terminationGracePeriodSeconds")) {
@@ -47,7 +47,7 @@ final class ProbeValidation {
                 handler(lifecycle.path(hook), HOOK_HANDLERS, path.child(hook), errors);
             }
             JsonNode sleep = lifecycle.path(hook).path("sleep");
-            long seconds = JsonTree.number(sleep, "seconds", 0);
+            long seconds = JsonTreeAccessors.number(sleep, "seconds", 0);
             if (seconds < 0 || seconds > gracePeriod) {
                 errors.invalid(
                         path.child(hook, "sleep"),
@@ -82,7 +82,7 @@ final class ProbeValidation {
                 ValueValidation.portOrName(handler.path("port"), path.child("port"), errors);
                 ValueValidation.oneOf(handler, "scheme", List.of("HTTP", "HTTPS"), path, errors);
                 for (JsonNode header : handler.path("httpHeaders")) {
-                    String name = JsonTree.text(header, "name");
+                    String name = JsonTreeAccessors.text(header, "name");
                     if (!HEADER.matcher(name).matches()) {
                         errors.invalid(
                                 path.child("httpHeaders"), name, "a header's name is made of letters, digits and '-'");

@@ -1,7 +1,7 @@
 package org.nakhoda.api.core;
 
-import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.ColumnFactories;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.catalogue.ScalePaths;
 import org.nakhoda.api.schema.BuiltinSchemas;
@@ -20,18 +20,20 @@ public final class ReplicationControllerKind {
                 .schema(BuiltinSchemas.of("io.k8s.api.core.v1.ReplicationController"))
                 .strategy(new ReplicationControllerStrategy())
                 .columns(
-                        Columns.NAME,
+                        ColumnFactories.NAME,
                         WorkloadColumns.DESIRED_REPLICAS,
                         WorkloadColumns.CURRENT_REPLICAS,
                         WorkloadColumns.READY_REPLICAS,
-                        Columns.AGE,
+                        ColumnFactories.AGE,
                         WorkloadColumns.CONTAINERS,
                         WorkloadColumns.IMAGES,
-                        Columns.wide(
+                        ColumnFactories.wide(
                                 "Selector",
                                 "Which pods belong to it",
-                                o -> Columns.labels(o.path("spec").path("selector"))))
-                .selectable("status.replicas", o -> Long.toString(JsonTree.number(o.path("status"), "replicas", 0)))
+                                o -> ColumnFactories.labels(o.path("spec").path("selector"))))
+                .selectable(
+                        "status.replicas",
+                        o -> Long.toString(JsonTreeAccessors.number(o.path("status"), "replicas", 0)))
                 .build();
     }
 }

@@ -1,7 +1,7 @@
 package org.nakhoda.api.core;
 
 import java.util.List;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.validation.FieldErrors;
@@ -29,13 +29,13 @@ final class ReplicationControllerStrategy extends ObjectStrategy {
             return;
         }
         PodDefaults.applyToTemplate(spec);
-        JsonTree.defaultNumber(spec, "replicas", 1);
-        if (JsonTree.isEmpty(spec.path("selector"))
+        JsonTreeAccessors.defaultNumber(spec, "replicas", 1);
+        if (JsonTreeAccessors.isEmpty(spec.path("selector"))
                 && spec.path("template").path("metadata").path("labels") instanceof ObjectNode labels) {
             spec.set("selector", labels.deepCopy());
         }
-        ObjectNode metadata = JsonTree.child(controller, "metadata");
-        if (JsonTree.isEmpty(metadata.path("labels"))
+        ObjectNode metadata = JsonTreeAccessors.child(controller, "metadata");
+        if (JsonTreeAccessors.isEmpty(metadata.path("labels"))
                 && spec.path("template").path("metadata").path("labels") instanceof ObjectNode labels
                 && !labels.isEmpty()) {
             metadata.set("labels", labels.deepCopy());
@@ -48,14 +48,14 @@ final class ReplicationControllerStrategy extends ObjectStrategy {
         JsonNode spec = controller.path("spec");
         ValueValidation.notNegative(spec, "replicas", SPEC, errors);
         ValueValidation.notNegative(spec, "minReadySeconds", SPEC, errors);
-        if (JsonTree.isEmpty(spec.path("selector"))) {
+        if (JsonTreeAccessors.isEmpty(spec.path("selector"))) {
             errors.required(SPEC.child("selector"), "");
         }
         if (!spec.path("template").isObject()) {
             errors.required(SPEC.child("template"), "");
             return;
         }
-        if (!JsonTree.contains(spec.path("template").path("metadata").path("labels"), spec.path("selector"))) {
+        if (!JsonTreeAccessors.contains(spec.path("template").path("metadata").path("labels"), spec.path("selector"))) {
             errors.invalid(
                     SPEC.child("template", "metadata").child("labels"),
                     spec.path("template").path("metadata").path("labels"),
@@ -85,7 +85,7 @@ final class ReplicationControllerStrategy extends ObjectStrategy {
     @Override
     public void validateStatusUpdate(ObjectNode workload, ObjectNode old, FieldErrors errors) {
         super.validateStatusUpdate(workload, old, errors);
-        ReplicaCountValidation.validate(
+        ReplicaStatusValidation.validate(
                 workload, List.of("fullyLabeledReplicas", "readyReplicas", "availableReplicas"), errors);
     }
 }

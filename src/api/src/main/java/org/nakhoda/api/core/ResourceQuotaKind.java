@@ -2,8 +2,8 @@ package org.nakhoda.api.core;
 
 import java.util.Map;
 import java.util.StringJoiner;
-import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.ColumnFactories;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.schema.BuiltinSchemas;
 import tools.jackson.databind.JsonNode;
@@ -21,10 +21,10 @@ public final class ResourceQuotaKind {
                 .schema(BuiltinSchemas.of("io.k8s.api.core.v1.ResourceQuota"))
                 .strategy(new ResourceQuotaStrategy())
                 .columns(
-                        Columns.NAME,
-                        Columns.text("Request", "Used and hard amounts of requests", o -> used(o, false)),
-                        Columns.text("Limit", "Used and hard amounts of limits", o -> used(o, true)),
-                        Columns.AGE)
+                        ColumnFactories.NAME,
+                        ColumnFactories.text("Request", "Used and hard amounts of requests", o -> used(o, false)),
+                        ColumnFactories.text("Limit", "Used and hard amounts of limits", o -> used(o, true)),
+                        ColumnFactories.AGE)
                 .build();
     }
 
@@ -36,8 +36,8 @@ public final class ResourceQuotaKind {
                 .forEach(hard -> {
                     if (hard.getKey().startsWith("limits.") == limits) {
                         JsonNode used = status.path("used").path(hard.getKey());
-                        text.add(hard.getKey() + ": " + (used.isMissingNode() ? "0" : JsonTree.scalar(used)) + "/"
-                                + JsonTree.scalar(hard.getValue()));
+                        text.add(hard.getKey() + ": " + (used.isMissingNode() ? "0" : JsonTreeAccessors.scalar(used))
+                                + "/" + JsonTreeAccessors.scalar(hard.getValue()));
                     }
                 });
         return text.toString();

@@ -4,7 +4,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.api.validation.FieldErrors;
@@ -31,7 +31,7 @@ final class ResourceQuotaStrategy extends ObjectStrategy {
 
     @Override
     public void setDefaults(ObjectNode quota) {
-        ResourceValidation.roundUp(quota.path("spec").path("hard"));
+        ResourceRequirementsValidation.roundUp(quota.path("spec").path("hard"));
     }
 
     @Override
@@ -41,20 +41,20 @@ final class ResourceQuotaStrategy extends ObjectStrategy {
         hard(spec.path("hard"), SPEC.child("hard"), errors);
         scopes(spec, errors);
         FieldPath path = SPEC.child("scopeSelector", "matchExpressions");
-        for (ObjectNode expression : JsonTree.objects(spec.path("scopeSelector"), "matchExpressions")) {
+        for (ObjectNode expression : JsonTreeAccessors.objects(spec.path("scopeSelector"), "matchExpressions")) {
             selected(expression, path, errors);
         }
     }
 
     private static void hard(JsonNode hard, FieldPath path, FieldErrors errors) {
-        ResourceValidation.amounts(hard, path, errors);
+        ResourceRequirementsValidation.amounts(hard, path, errors);
         for (Map.Entry<String, JsonNode> bound : hard.properties()) {
             FieldPath at = path.key(bound.getKey());
             String fault = QuotaResourceNames.quotaFault(bound.getKey());
             if (fault != null) {
                 errors.invalid(at, bound.getKey(), fault);
             }
-            Quantity amount = ResourceValidation.quantity(bound.getValue());
+            Quantity amount = ResourceRequirementsValidation.quantity(bound.getValue());
             if (amount != null && QuotaResourceNames.counted(bound.getKey()) && !amount.isWhole()) {
                 errors.invalid(at, bound.getValue(), "must be an integer");
             }
@@ -80,8 +80,8 @@ final class ResourceQuotaStrategy extends ObjectStrategy {
     }
 
     private static void selected(ObjectNode expression, FieldPath path, FieldErrors errors) {
-        String scope = JsonTree.text(expression, "scopeName");
-        String operator = JsonTree.text(expression, "operator");
+        String scope = JsonTreeAccessors.text(expression, "scopeName");
+        String operator = JsonTreeAccessors.text(expression, "operator");
         if (!SCOPES.contains(scope)) {
             errors.invalid(path.child("scopeName"), expression.path("scopeName"), "unsupported scope");
         }
@@ -95,7 +95,7 @@ final class ResourceQuotaStrategy extends ObjectStrategy {
                             + "ResourceQuotaScopeBestEffort, ResourceQuotaScopeNotBestEffort or "
                             + "ResourceQuotaScopeCrossNamespacePodAffinity");
         }
-        boolean values = !JsonTree.isEmpty(expression.path("values"));
+        boolean values = !JsonTreeAccessors.isEmpty(expression.path("values"));
         switch (operator) {
             case "In", "NotIn" -> {
                 if (!values) {

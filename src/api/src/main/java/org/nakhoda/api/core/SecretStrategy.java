@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
@@ -24,11 +24,11 @@ final class SecretStrategy extends DataStrategy {
 
     @Override
     public void setDefaults(ObjectNode secret) {
-        JsonTree.defaultText(secret, "type", "Opaque");
+        JsonTreeAccessors.defaultText(secret, "type", "Opaque");
         if (secret.remove("stringData") instanceof ObjectNode texts && !texts.isEmpty()) {
-            ObjectNode data = JsonTree.child(secret, "data");
+            ObjectNode data = JsonTreeAccessors.child(secret, "data");
             for (Map.Entry<String, JsonNode> text : texts.properties()) {
-                byte[] bytes = JsonTree.scalar(text.getValue()).getBytes(StandardCharsets.UTF_8);
+                byte[] bytes = JsonTreeAccessors.scalar(text.getValue()).getBytes(StandardCharsets.UTF_8);
                 data.put(text.getKey(), Base64.getEncoder().encodeToString(bytes));
             }
         }
@@ -42,12 +42,12 @@ final class SecretStrategy extends DataStrategy {
     @Override
     public void validate(ObjectNode secret, FieldErrors errors) {
         super.validate(secret, errors);
-        for (String key : DEMANDED.getOrDefault(JsonTree.text(secret, "type"), List.of())) {
+        for (String key : DEMANDED.getOrDefault(JsonTreeAccessors.text(secret, "type"), List.of())) {
             if (!secret.path("data").has(key)) {
                 errors.required(FieldPath.of("data").key(key), "");
             }
         }
-        switch (JsonTree.text(secret, "type")) {
+        switch (JsonTreeAccessors.text(secret, "type")) {
             case "kubernetes.io/basic-auth" -> {
                 if (!secret.path("data").has("username") && !secret.path("data").has("password")) {
                     errors.required(FieldPath.of("data").key("username"), "");
@@ -56,7 +56,7 @@ final class SecretStrategy extends DataStrategy {
             }
             case "kubernetes.io/service-account-token" -> {
                 JsonNode annotations = secret.path("metadata").path("annotations");
-                if (JsonTree.text(annotations, ACCOUNT_ANNOTATION).isEmpty()) {
+                if (JsonTreeAccessors.text(annotations, ACCOUNT_ANNOTATION).isEmpty()) {
                     errors.required(
                             FieldPath.of("metadata").child("annotations").key(ACCOUNT_ANNOTATION), "");
                 }
@@ -74,7 +74,7 @@ final class SecretStrategy extends DataStrategy {
     }
 
     private static void json(ObjectNode secret, String key, FieldErrors errors) {
-        String encoded = JsonTree.text(secret.path("data"), key);
+        String encoded = JsonTreeAccessors.text(secret.path("data"), key);
         try {
             if (!encoded.isEmpty()) {
                 Json.parse(Base64.getMimeDecoder().decode(encoded));

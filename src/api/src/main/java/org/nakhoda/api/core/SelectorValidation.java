@@ -1,7 +1,7 @@
 package org.nakhoda.api.core;
 
 import java.util.List;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
 import org.nakhoda.api.validation.MetadataValidation;
@@ -18,9 +18,9 @@ public final class SelectorValidation {
     public static void selector(JsonNode selector, FieldPath path, FieldErrors errors) {
         MetadataValidation.labels(selector.path("matchLabels"), path.child("matchLabels"), errors);
         int index = 0;
-        for (ObjectNode expression : JsonTree.objects(selector, "matchExpressions")) {
+        for (ObjectNode expression : JsonTreeAccessors.objects(selector, "matchExpressions")) {
             FieldPath at = path.child("matchExpressions").index(index++);
-            String fault = NameValidation.qualified(JsonTree.text(expression, "key"));
+            String fault = NameValidation.qualified(JsonTreeAccessors.text(expression, "key"));
             if (fault != null) {
                 errors.invalid(at.child("key"), expression.path("key"), fault);
             }
@@ -43,20 +43,21 @@ public final class SelectorValidation {
 
     /** Whether a selector selects nothing in particular: workloads refuse it. */
     public static boolean isEmpty(JsonNode selector) {
-        return JsonTree.isEmpty(selector.path("matchLabels")) && JsonTree.isEmpty(selector.path("matchExpressions"));
+        return JsonTreeAccessors.isEmpty(selector.path("matchLabels"))
+                && JsonTreeAccessors.isEmpty(selector.path("matchExpressions"));
     }
 
     static void operator(JsonNode expression, List<String> operators, FieldPath path, FieldErrors errors) {
-        String operator = JsonTree.text(expression, "operator");
+        String operator = JsonTreeAccessors.text(expression, "operator");
         JsonNode values = expression.path("values");
         switch (operator) {
             case "In", "NotIn" -> {
-                if (JsonTree.isEmpty(values)) {
+                if (JsonTreeAccessors.isEmpty(values)) {
                     errors.required(path.child("values"), "must be specified when `operator` is 'In' or 'NotIn'");
                 }
             }
             case "Exists", "DoesNotExist" -> {
-                if (!JsonTree.isEmpty(values)) {
+                if (!JsonTreeAccessors.isEmpty(values)) {
                     errors.forbidden(
                             path.child("values"), "may not be specified when `operator` is 'Exists' or 'DoesNotExist'");
                 }

@@ -1,6 +1,6 @@
 package org.nakhoda.api.core;
 
-import org.nakhoda.api.catalogue.Columns;
+import org.nakhoda.api.catalogue.ColumnFactories;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.schema.BuiltinSchemas;
 
@@ -16,11 +16,11 @@ public final class ServiceAccountKind {
                 .schema(BuiltinSchemas.of("io.k8s.api.core.v1.ServiceAccount"))
                 .strategy(new ServiceAccountStrategy())
                 .columns(
-                        Columns.NAME,
-                        Columns.number(
+                        ColumnFactories.NAME,
+                        ColumnFactories.number(
                                 "Secrets", "Number of secrets that pods of the account may use", o -> o.path("secrets")
                                         .size()),
-                        Columns.AGE)
+                        ColumnFactories.AGE)
                 .build();
     }
 }

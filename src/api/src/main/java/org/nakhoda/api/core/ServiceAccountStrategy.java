@@ -1,7 +1,7 @@
 package org.nakhoda.api.core;
 
 import java.util.List;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -27,7 +27,7 @@ final class ServiceAccountStrategy extends ObjectStrategy {
     }
 
     private static boolean enforces(ObjectNode account) {
-        return !JsonTree.text(account.path("metadata").path("annotations"), ENFORCE)
+        return !JsonTreeAccessors.text(account.path("metadata").path("annotations"), ENFORCE)
                 .isEmpty();
     }
 }

@@ -2,8 +2,8 @@ package org.nakhoda.api.core;
 
 import java.util.StringJoiner;
 import org.nakhoda.api.catalogue.Column;
-import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.ColumnFactories;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -13,28 +13,28 @@ final class ServiceColumns {
 
     static Column[] columns() {
         return new Column[] {
-            Columns.NAME,
-            Columns.text("Type", "Type of the service", s -> JsonTree.text(s, "spec", "type")),
-            Columns.text(
+            ColumnFactories.NAME,
+            ColumnFactories.text("Type", "Type of the service", s -> JsonTreeAccessors.text(s, "spec", "type")),
+            ColumnFactories.text(
                     "Cluster-IP",
                     "Address within the cluster",
-                    s -> Columns.orNone(JsonTree.text(s, "spec", "clusterIP"))),
-            Columns.text("External-IP", "External addresses or name", ServiceColumns::external),
-            Columns.text("Port(s)", "Ports, node ports after a colon", ServiceColumns::ports),
-            Columns.AGE,
-            Columns.wide(
+                    s -> ColumnFactories.orNone(JsonTreeAccessors.text(s, "spec", "clusterIP"))),
+            ColumnFactories.text("External-IP", "External addresses or name", ServiceColumns::external),
+            ColumnFactories.text("Port(s)", "Ports, node ports after a colon", ServiceColumns::ports),
+            ColumnFactories.AGE,
+            ColumnFactories.wide(
                     "Selector",
                     "Label selector of its pods",
-                    s -> Columns.labels(s.path("spec").path("selector")))
+                    s -> ColumnFactories.labels(s.path("spec").path("selector")))
         };
     }
 
     private static String external(ObjectNode service) {
         JsonNode spec = service.path("spec");
-        String given = Columns.joined(spec.path("externalIPs"));
-        switch (JsonTree.text(spec, "type")) {
+        String given = ColumnFactories.joined(spec.path("externalIPs"));
+        switch (JsonTreeAccessors.text(spec, "type")) {
             case "ExternalName" -> {
-                return JsonTree.text(spec, "externalName");
+                return JsonTreeAccessors.text(spec, "externalName");
             }
             case "LoadBalancer" -> {
                 StringJoiner addresses = new StringJoiner(",");
@@ -48,18 +48,18 @@ final class ServiceColumns {
                 return addresses.length() == 0 ? "<pending>" : addresses.toString();
             }
             default -> {
-                return Columns.orNone(given);
+                return ColumnFactories.orNone(given);
             }
         }
     }
 
     private static String ports(ObjectNode service) {
         StringJoiner text = new StringJoiner(",");
-        for (ObjectNode port : JsonTree.objects(service.path("spec"), "ports")) {
-            long nodePort = JsonTree.number(port, "nodePort", 0);
-            text.add(JsonTree.scalar(port.path("port")) + (nodePort == 0 ? "" : ":" + nodePort) + "/"
-                    + JsonTree.text(port, "protocol"));
+        for (ObjectNode port : JsonTreeAccessors.objects(service.path("spec"), "ports")) {
+            long nodePort = JsonTreeAccessors.number(port, "nodePort", 0);
+            text.add(JsonTreeAccessors.scalar(port.path("port")) + (nodePort == 0 ? "" : ":" + nodePort) + "/"
+                    + JsonTreeAccessors.text(port, "protocol"));
         }
-        return Columns.orNone(text.toString());
+        return ColumnFactories.orNone(text.toString());
     }
 }

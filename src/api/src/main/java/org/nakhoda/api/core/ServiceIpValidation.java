@@ -3,7 +3,7 @@ package org.nakhoda.api.core;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.validation.AddressValidation;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
@@ -51,10 +51,10 @@ final class ServiceIpValidation {
 
     private static void addresses(JsonNode spec, FieldErrors errors) {
         JsonNode addresses = spec.path("clusterIPs");
-        if (JsonTree.isEmpty(addresses)) {
+        if (JsonTreeAccessors.isEmpty(addresses)) {
             return;
         }
-        String first = JsonTree.text(spec, "clusterIP");
+        String first = JsonTreeAccessors.text(spec, "clusterIP");
         if (first.isEmpty()) {
             errors.invalid(ADDRESSES, addresses, "must be empty when `clusterIP` is not specified");
         } else if (!first.equals(addresses.get(0).asString(""))) {
@@ -109,7 +109,7 @@ final class ServiceIpValidation {
             if (i < now.size() && !now.get(i).equals(was.get(i))) {
                 errors.invalid(path.index(i), now.get(i), "may not change once set");
             } else if (i >= now.size() && i == 0) {
-                errors.invalid(path.index(0), JsonTree.text(spec, "clusterIP"), "may not change once set");
+                errors.invalid(path.index(0), JsonTreeAccessors.text(spec, "clusterIP"), "may not change once set");
             } else if (i >= now.size() && !single(spec)) {
                 errors.required(
                         path.index(i), "`ipFamilyPolicy` must be set to 'SingleStack' when releasing the " + second);
@@ -118,7 +118,7 @@ final class ServiceIpValidation {
     }
 
     private static boolean single(JsonNode spec) {
-        return JsonTree.text(spec, "ipFamilyPolicy").equals("SingleStack");
+        return JsonTreeAccessors.text(spec, "ipFamilyPolicy").equals("SingleStack");
     }
 
     private static String family(String address) {

@@ -1,6 +1,6 @@
 package org.nakhoda.api.core;
 
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.schema.BuiltinSchemas;
 
@@ -18,8 +18,8 @@ public final class ServiceKind {
                 .schema(BuiltinSchemas.of("io.k8s.api.core.v1.Service"))
                 .strategy(new ServiceStrategy())
                 .columns(ServiceColumns.columns())
-                .selectable("spec.clusterIP", o -> JsonTree.text(o, "spec", "clusterIP"))
-                .selectable("spec.type", o -> JsonTree.text(o, "spec", "type"))
+                .selectable("spec.clusterIP", o -> JsonTreeAccessors.text(o, "spec", "clusterIP"))
+                .selectable("spec.type", o -> JsonTreeAccessors.text(o, "spec", "type"))
                 .build();
     }
 }

@@ -3,7 +3,7 @@ package org.nakhoda.api.core;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
 import org.nakhoda.api.json.Json;
@@ -30,25 +30,26 @@ final class ServiceStrategy extends ObjectStrategy {
 
     @Override
     public void setDefaults(ObjectNode service) {
-        for (ObjectNode one : JsonTree.objects(service.path("status").path("loadBalancer"), "ingress")) {
-            if (!JsonTree.text(one, "ip").isEmpty()) {
-                JsonTree.defaultChoice(one, "ipMode", "VIP");
+        for (ObjectNode one : JsonTreeAccessors.objects(service.path("status").path("loadBalancer"), "ingress")) {
+            if (!JsonTreeAccessors.text(one, "ip").isEmpty()) {
+                JsonTreeAccessors.defaultChoice(one, "ipMode", "VIP");
             }
         }
         if (!(service.get("spec") instanceof ObjectNode spec)) {
             return;
         }
-        JsonTree.defaultText(spec, "sessionAffinity", "None");
-        JsonTree.defaultText(spec, "type", "ClusterIP");
-        String type = JsonTree.text(spec, "type");
-        if (JsonTree.text(spec, "sessionAffinity").equals("ClientIP")) {
-            ObjectNode clientIp = JsonTree.child(JsonTree.child(spec, "sessionAffinityConfig"), "clientIP");
-            JsonTree.defaultNumber(clientIp, "timeoutSeconds", CLIENT_IP_SECONDS);
+        JsonTreeAccessors.defaultText(spec, "sessionAffinity", "None");
+        JsonTreeAccessors.defaultText(spec, "type", "ClusterIP");
+        String type = JsonTreeAccessors.text(spec, "type");
+        if (JsonTreeAccessors.text(spec, "sessionAffinity").equals("ClientIP")) {
+            ObjectNode clientIp =
+                    JsonTreeAccessors.child(JsonTreeAccessors.child(spec, "sessionAffinityConfig"), "clientIP");
+            JsonTreeAccessors.defaultNumber(clientIp, "timeoutSeconds", CLIENT_IP_SECONDS);
         } else {
             spec.remove("sessionAffinityConfig");
         }
-        for (ObjectNode port : JsonTree.objects(spec, "ports")) {
-            JsonTree.defaultText(port, "protocol", "TCP");
+        for (ObjectNode port : JsonTreeAccessors.objects(spec, "ports")) {
+            JsonTreeAccessors.defaultText(port, "protocol", "TCP");
             JsonNode target = port.path("targetPort");
             boolean unset = target.isMissingNode()
                     || target.isString() && target.asString().isEmpty()
@@ -58,28 +59,29 @@ final class ServiceStrategy extends ObjectStrategy {
             }
         }
         boolean fromOutside = type.equals("NodePort") || type.equals("LoadBalancer");
-        boolean reachable = fromOutside || type.equals("ClusterIP") && !JsonTree.isEmpty(spec.path("externalIPs"));
+        boolean reachable =
+                fromOutside || type.equals("ClusterIP") && !JsonTreeAccessors.isEmpty(spec.path("externalIPs"));
         if (reachable) {
-            JsonTree.defaultText(spec, "externalTrafficPolicy", "Cluster");
+            JsonTreeAccessors.defaultText(spec, "externalTrafficPolicy", "Cluster");
         }
         if (type.equals("ClusterIP") || fromOutside) {
-            JsonTree.defaultChoice(spec, "internalTrafficPolicy", "Cluster");
+            JsonTreeAccessors.defaultChoice(spec, "internalTrafficPolicy", "Cluster");
         }
         if (type.equals("LoadBalancer")) {
-            JsonTree.defaultFlag(spec, "allocateLoadBalancerNodePorts", true);
+            JsonTreeAccessors.defaultFlag(spec, "allocateLoadBalancerNodePorts", true);
         }
-        JsonTree.child(JsonTree.child(service, "status"), "loadBalancer");
+        JsonTreeAccessors.child(JsonTreeAccessors.child(service, "status"), "loadBalancer");
     }
 
     @Override
     public void prepareForUpdate(ObjectNode service, ObjectNode old) {
         super.prepareForUpdate(service, old);
         if (service.get("spec") instanceof ObjectNode spec && old.get("spec") instanceof ObjectNode before) {
-            ServiceUpdate.keepAllocated(spec, before);
-            ServiceUpdate.dropUnfit(spec, before);
-            if (!JsonTree.text(spec, "type").equals("LoadBalancer")
-                    && !JsonTree.isEmpty(service.path("status").path("loadBalancer"))) {
-                ObjectNode status = JsonTree.child(service, "status").deepCopy();
+            ServiceUpdateDefaults.keepAllocated(spec, before);
+            ServiceUpdateDefaults.dropUnfit(spec, before);
+            if (!JsonTreeAccessors.text(spec, "type").equals("LoadBalancer")
+                    && !JsonTreeAccessors.isEmpty(service.path("status").path("loadBalancer"))) {
+                ObjectNode status = JsonTreeAccessors.child(service, "status").deepCopy();
                 status.putObject("loadBalancer");
                 service.set("status", status);
             }
@@ -87,7 +89,7 @@ final class ServiceStrategy extends ObjectStrategy {
     }
 
     private static boolean needsNodePorts(JsonNode spec) {
-        return ServiceUpdate.isReachedAtNodes(spec);
+        return ServiceUpdateDefaults.isReachedAtNodes(spec);
     }
 
     @Override
@@ -114,11 +116,11 @@ final class ServiceStrategy extends ObjectStrategy {
                 SPEC.child("sessionAffinityConfig", "clientIP"),
                 errors);
         MetadataValidation.labels(spec.path("selector"), SPEC.child("selector"), errors);
-        String clusterIp = JsonTree.text(spec, "clusterIP");
+        String clusterIp = JsonTreeAccessors.text(spec, "clusterIP");
         boolean headless = clusterIp.equals("None");
-        if (JsonTree.text(spec, "type").equals("ExternalName")) {
+        if (JsonTreeAccessors.text(spec, "type").equals("ExternalName")) {
             external(spec, clusterIp, errors);
-        } else if (JsonTree.isEmpty(spec.path("ports")) && !headless) {
+        } else if (JsonTreeAccessors.isEmpty(spec.path("ports")) && !headless) {
             errors.required(SPEC.child("ports"), "");
         }
         if (!clusterIp.isEmpty() && !headless && !AddressValidation.isIp(clusterIp)) {
@@ -129,7 +131,7 @@ final class ServiceStrategy extends ObjectStrategy {
             errors.invalid(
                     SPEC.child("clusterIPs").index(0),
                     clusterIp,
-                    "may not be set to 'None' for " + JsonTree.text(spec, "type") + " services");
+                    "may not be set to 'None' for " + JsonTreeAccessors.text(spec, "type") + " services");
         }
         ServiceTrafficValidation.validate(service, errors);
         ports(spec, errors);
@@ -144,7 +146,7 @@ final class ServiceStrategy extends ObjectStrategy {
                 errors.forbidden(SPEC.child(field), "may not be set when `type` is 'ExternalName'");
             }
         }
-        String name = JsonTree.text(spec, "externalName");
+        String name = JsonTreeAccessors.text(spec, "externalName");
         String plain = name.endsWith(".") ? name.substring(0, name.length() - 1) : name;
         String fault = plain.isEmpty() ? null : NameValidation.subdomain(plain);
         if (plain.isEmpty()) {
@@ -160,9 +162,9 @@ final class ServiceStrategy extends ObjectStrategy {
         Set<String> numbers = new HashSet<>();
         Set<String> nodePorts = new HashSet<>();
         int index = 0;
-        for (ObjectNode port : JsonTree.objects(ports)) {
+        for (ObjectNode port : JsonTreeAccessors.objects(ports)) {
             FieldPath at = SPEC.child("ports").index(index++);
-            String name = JsonTree.text(port, "name");
+            String name = JsonTreeAccessors.text(port, "name");
             if (name.isEmpty()) {
                 if (ports.size() > 1) {
                     errors.required(at.child("name"), "");
@@ -176,7 +178,8 @@ final class ServiceStrategy extends ObjectStrategy {
                 }
             }
             ValueValidation.port(port.path("port"), at.child("port"), errors);
-            if (JsonTree.text(spec, "type").equals("LoadBalancer") && JsonTree.number(port, "port", 0) == AGENT_PORT) {
+            if (JsonTreeAccessors.text(spec, "type").equals("LoadBalancer")
+                    && JsonTreeAccessors.number(port, "port", 0) == AGENT_PORT) {
                 errors.invalid(
                         at.child("port"),
                         port.path("port"),
@@ -184,11 +187,11 @@ final class ServiceStrategy extends ObjectStrategy {
             }
             ValueValidation.oneOf(port, "protocol", PROTOCOLS, at, errors);
             ValueValidation.portOrName(port.path("targetPort"), at.child("targetPort"), errors);
-            String protocol = JsonTree.text(port, "protocol");
-            if (!numbers.add(protocol + JsonTree.number(port, "port", 0))) {
+            String protocol = JsonTreeAccessors.text(port, "protocol");
+            if (!numbers.add(protocol + JsonTreeAccessors.number(port, "port", 0))) {
                 errors.duplicate(at, Json.object().put("protocol", protocol).set("port", port.path("port")));
             }
-            long nodePort = JsonTree.number(port, "nodePort", 0);
+            long nodePort = JsonTreeAccessors.number(port, "nodePort", 0);
             if (nodePort != 0) {
                 ValueValidation.port(port.path("nodePort"), at.child("nodePort"), errors);
                 if (!needsNodePorts(spec)) {
@@ -210,20 +213,20 @@ final class ServiceStrategy extends ObjectStrategy {
         super.validateUpdate(service, old, errors);
         JsonNode spec = service.path("spec");
         JsonNode before = old.path("spec");
-        boolean external = JsonTree.text(spec, "type").equals("ExternalName")
-                || JsonTree.text(before, "type").equals("ExternalName");
-        boolean balanced = JsonTree.text(spec, "type").equals("LoadBalancer");
-        if (balanced && JsonTree.text(before, "type").equals("LoadBalancer")) {
+        boolean external = JsonTreeAccessors.text(spec, "type").equals("ExternalName")
+                || JsonTreeAccessors.text(before, "type").equals("ExternalName");
+        boolean balanced = JsonTreeAccessors.text(spec, "type").equals("LoadBalancer");
+        if (balanced && JsonTreeAccessors.text(before, "type").equals("LoadBalancer")) {
             ValueValidation.immutable(spec, before, "loadBalancerClass", SPEC, errors);
         }
-        long healthCheck = JsonTree.number(before, "healthCheckNodePort", 0);
+        long healthCheck = JsonTreeAccessors.number(before, "healthCheckNodePort", 0);
         if (balanced
                 && healthCheck != 0
-                && JsonTree.text(spec, "externalTrafficPolicy").equals("Local")
-                && JsonTree.number(spec, "healthCheckNodePort", 0) != healthCheck) {
+                && JsonTreeAccessors.text(spec, "externalTrafficPolicy").equals("Local")
+                && JsonTreeAccessors.number(spec, "healthCheckNodePort", 0) != healthCheck) {
             errors.forbidden(SPEC.child("healthCheckNodePort"), "field is immutable");
         }
-        if (!external && !JsonTree.text(before, "clusterIP").isEmpty()) {
+        if (!external && !JsonTreeAccessors.text(before, "clusterIP").isEmpty()) {
             ServiceIpValidation.validateUpdate(spec, before, errors);
         }
     }
@@ -231,11 +234,11 @@ final class ServiceStrategy extends ObjectStrategy {
     @Override
     public void validateStatusUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
         super.validateStatusUpdate(object, old, errors);
-        if (JsonTree.text(object, "spec", "type").equals("LoadBalancer")) {
+        if (JsonTreeAccessors.text(object, "spec", "type").equals("LoadBalancer")) {
             LoadBalancerStatus.validateUpdate(object, old, errors);
         } else {
             JsonNode ingress = object.at("/status/loadBalancer/ingress");
-            if (!JsonTree.isEmpty(ingress) && !ingress.equals(old.at("/status/loadBalancer/ingress"))) {
+            if (!JsonTreeAccessors.isEmpty(ingress) && !ingress.equals(old.at("/status/loadBalancer/ingress"))) {
                 errors.forbidden(
                         FieldPath.of("status").child("loadBalancer", "ingress"),
                         "may only be used when `spec.type` is 'LoadBalancer'");

@@ -1,7 +1,7 @@
 package org.nakhoda.api.core;
 
 import java.util.List;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
 import org.nakhoda.api.validation.IpFieldValidation;
@@ -21,7 +21,7 @@ final class ServiceTrafficValidation {
 
     static void validate(JsonNode service, FieldErrors errors) {
         JsonNode spec = service.path("spec");
-        String type = JsonTree.text(spec, "type");
+        String type = JsonTreeAccessors.text(spec, "type");
         boolean balanced = type.equals("LoadBalancer");
         boolean fromOutside = balanced || type.equals("NodePort");
         if (!type.equals("ExternalName")) {
@@ -33,7 +33,8 @@ final class ServiceTrafficValidation {
             IpFieldValidation.address(address.asString(""), at, errors)
                     .ifPresent(ip -> IpFieldValidation.reachable(ip, at, errors));
         }
-        boolean reachable = fromOutside || type.equals("ClusterIP") && !JsonTree.isEmpty(spec.path("externalIPs"));
+        boolean reachable =
+                fromOutside || type.equals("ClusterIP") && !JsonTreeAccessors.isEmpty(spec.path("externalIPs"));
         if (!reachable && spec.has("externalTrafficPolicy")) {
             errors.invalid(
                     SPEC.child("externalTrafficPolicy"),
@@ -48,22 +49,22 @@ final class ServiceTrafficValidation {
                 }
             }
         } else if (spec.has("loadBalancerClass")) {
-            String name = JsonTree.text(spec, "loadBalancerClass");
+            String name = JsonTreeAccessors.text(spec, "loadBalancerClass");
             String fault = NameValidation.qualified(name);
             if (fault != null) {
                 errors.invalid(SPEC.child("loadBalancerClass"), name, fault);
             }
         }
-        if (JsonTree.isEmpty(spec.path("loadBalancerSourceRanges"))) {
+        if (JsonTreeAccessors.isEmpty(spec.path("loadBalancerSourceRanges"))) {
             annotatedSourceRanges(service.path("metadata").path("annotations").path(SOURCE_RANGES), balanced, errors);
         } else {
             sourceRanges(spec, balanced, errors);
         }
         ValueValidation.oneOf(spec, "trafficDistribution", DISTRIBUTIONS, SPEC, errors);
         index = 0;
-        for (ObjectNode port : JsonTree.objects(spec, "ports")) {
+        for (ObjectNode port : JsonTreeAccessors.objects(spec, "ports")) {
             FieldPath at = SPEC.child("ports").index(index++);
-            String protocol = JsonTree.text(port, "appProtocol");
+            String protocol = JsonTreeAccessors.text(port, "appProtocol");
             String fault = port.has("appProtocol") ? NameValidation.qualified(protocol) : null;
             if (fault != null) {
                 errors.invalid(at.child("appProtocol"), protocol, fault);
@@ -72,12 +73,12 @@ final class ServiceTrafficValidation {
     }
 
     private static void healthCheck(JsonNode spec, boolean balanced, FieldErrors errors) {
-        long port = JsonTree.number(spec, "healthCheckNodePort", 0);
+        long port = JsonTreeAccessors.number(spec, "healthCheckNodePort", 0);
         FieldPath path = SPEC.child("healthCheckNodePort");
         if (port == 0) {
             return;
         }
-        if (!balanced || !JsonTree.text(spec, "externalTrafficPolicy").equals("Local")) {
+        if (!balanced || !JsonTreeAccessors.text(spec, "externalTrafficPolicy").equals("Local")) {
             errors.invalid(
                     path,
                     spec.path("healthCheckNodePort"),

@@ -2,7 +2,7 @@ package org.nakhoda.api.core;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.validation.FieldPath;
 import org.nakhoda.api.validation.IpWarnings;
 import tools.jackson.databind.JsonNode;
@@ -22,11 +22,11 @@ final class ServiceWarnings {
                     "annotation " + HINTS + " is deprecated, please use service.kubernetes.io/topology-mode instead");
         }
         JsonNode spec = service.path("spec");
-        String type = JsonTree.text(spec, "type");
+        String type = JsonTreeAccessors.text(spec, "type");
         boolean external = type.equals("ExternalName");
-        boolean headless =
-                type.equals("ClusterIP") && JsonTree.text(spec, "clusterIP").equals("None");
-        boolean addresses = !JsonTree.isEmpty(spec.path("externalIPs"));
+        boolean headless = type.equals("ClusterIP")
+                && JsonTreeAccessors.text(spec, "clusterIP").equals("None");
+        boolean addresses = !JsonTreeAccessors.isEmpty(spec.path("externalIPs"));
         IpWarnings.addresses(spec.path("clusterIPs"), SPEC.child("clusterIPs"), warnings);
         if (headless) {
             headless(spec, addresses, warnings);
@@ -43,23 +43,23 @@ final class ServiceWarnings {
         if (addresses && external) {
             warnings.add("spec.externalIPs is ignored when spec.type is \"ExternalName\"");
         }
-        if (!external && !JsonTree.text(spec, "externalName").isEmpty()) {
+        if (!external && !JsonTreeAccessors.text(spec, "externalName").isEmpty()) {
             warnings.add("spec.externalName is ignored when spec.type is not \"ExternalName\"");
         }
-        if (JsonTree.text(spec, "trafficDistribution").equals("PreferClose")) {
+        if (JsonTreeAccessors.text(spec, "trafficDistribution").equals("PreferClose")) {
             warnings.add("spec.trafficDistribution: \"PreferClose\" is deprecated; use \"PreferSameZone\"");
         }
         return warnings;
     }
 
     private static void headless(JsonNode spec, boolean addresses, List<String> warnings) {
-        if (!JsonTree.text(spec, "loadBalancerIP").isEmpty()) {
+        if (!JsonTreeAccessors.text(spec, "loadBalancerIP").isEmpty()) {
             warnings.add("spec.loadBalancerIP is ignored for headless services");
         }
         if (addresses) {
             warnings.add("spec.externalIPs is ignored for headless services");
         }
-        if (!JsonTree.text(spec, "sessionAffinity").equals("None")) {
+        if (!JsonTreeAccessors.text(spec, "sessionAffinity").equals("None")) {
             warnings.add("spec.SessionAffinity is ignored for headless services");
         }
     }

@@ -1,7 +1,7 @@
 package org.nakhoda.api.core;
 
 import java.util.List;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
 import org.nakhoda.api.validation.NameValidation;
@@ -17,10 +17,10 @@ public final class TolerationValidation {
 
     public static void validate(JsonNode tolerations, FieldPath path, FieldErrors errors) {
         int index = 0;
-        for (ObjectNode toleration : JsonTree.objects(tolerations)) {
+        for (ObjectNode toleration : JsonTreeAccessors.objects(tolerations)) {
             FieldPath at = path.index(index++);
-            String key = JsonTree.text(toleration, "key");
-            String operator = JsonTree.text(toleration, "operator");
+            String key = JsonTreeAccessors.text(toleration, "key");
+            String operator = JsonTreeAccessors.text(toleration, "operator");
             String fault = key.isEmpty() ? null : NameValidation.qualified(key);
             if (fault != null) {
                 errors.invalid(at.child("key"), key, fault);
@@ -33,19 +33,20 @@ public final class TolerationValidation {
                                 + "\"match all values and all keys\"");
             }
             if (toleration.has("tolerationSeconds")
-                    && !JsonTree.text(toleration, "effect").equals("NoExecute")) {
+                    && !JsonTreeAccessors.text(toleration, "effect").equals("NoExecute")) {
                 errors.invalid(
                         at.child("effect"),
-                        JsonTree.text(toleration, "effect"),
+                        JsonTreeAccessors.text(toleration, "effect"),
                         "effect must be 'NoExecute' when `tolerationSeconds` is set");
             }
-            if (operator.equals("Exists") && !JsonTree.text(toleration, "value").isEmpty()) {
+            if (operator.equals("Exists")
+                    && !JsonTreeAccessors.text(toleration, "value").isEmpty()) {
                 errors.invalid(
                         at.child("operator"),
                         toleration.path("value"),
                         "value must be empty when `operator` is 'Exists'");
             }
-            String value = JsonTree.text(toleration, "value");
+            String value = JsonTreeAccessors.text(toleration, "value");
             boolean equal = operator.isEmpty() || operator.equals("Equal");
             if (equal && NameValidation.labelValue(value) != null) {
                 errors.invalid(at.child("operator"), value, NameValidation.labelValue(value));
@@ -53,7 +54,7 @@ public final class TolerationValidation {
             if (!operator.isEmpty()) {
                 ValueValidation.oneOf(toleration, "operator", List.of("Equal", "Exists"), at, errors);
             }
-            if (!JsonTree.text(toleration, "effect").isEmpty()) {
+            if (!JsonTreeAccessors.text(toleration, "effect").isEmpty()) {
                 ValueValidation.oneOf(toleration, "effect", EFFECTS, at, errors);
             }
         }

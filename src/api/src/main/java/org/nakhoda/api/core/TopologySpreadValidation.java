@@ -3,7 +3,7 @@ package org.nakhoda.api.core;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
 import org.nakhoda.api.validation.NameValidation;
@@ -20,16 +20,16 @@ public final class TopologySpreadValidation {
     public static void validate(JsonNode constraints, FieldPath path, FieldErrors errors) {
         Set<String> seen = new HashSet<>();
         int index = 0;
-        for (ObjectNode constraint : JsonTree.objects(constraints)) {
+        for (ObjectNode constraint : JsonTreeAccessors.objects(constraints)) {
             FieldPath at = path.index(index++);
-            if (JsonTree.number(constraint, "maxSkew", 0) <= 0) {
+            if (JsonTreeAccessors.number(constraint, "maxSkew", 0) <= 0) {
                 errors.invalid(at.child("maxSkew"), constraint.path("maxSkew"), "must be greater than zero");
             }
             ValueValidation.required(constraint, "topologyKey", at, errors);
-            String when = JsonTree.text(constraint, "whenUnsatisfiable");
+            String when = JsonTreeAccessors.text(constraint, "whenUnsatisfiable");
             ValueValidation.oneOf(
                     constraint, "whenUnsatisfiable", List.of("DoNotSchedule", "ScheduleAnyway"), at, errors);
-            String pair = "{" + JsonTree.text(constraint, "topologyKey") + ", " + when + "}";
+            String pair = "{" + JsonTreeAccessors.text(constraint, "topologyKey") + ", " + when + "}";
             if (!seen.add(pair)) {
                 errors.duplicate(at.child("{topologyKey, whenUnsatisfiable}"), constraint.stringNode(pair));
             }
@@ -52,7 +52,7 @@ public final class TopologySpreadValidation {
         if (!constraint.has("minDomains")) {
             return;
         }
-        if (JsonTree.number(constraint, "minDomains", 0) <= 0) {
+        if (JsonTreeAccessors.number(constraint, "minDomains", 0) <= 0) {
             errors.invalid(path, constraint.path("minDomains"), "must be greater than zero");
         }
         if (!when.equals("DoNotSchedule")) {
@@ -66,7 +66,7 @@ public final class TopologySpreadValidation {
     private static void labelKeys(ObjectNode constraint, FieldPath path, FieldErrors errors) {
         JsonNode keys = constraint.path("matchLabelKeys");
         FieldPath at = path.child("matchLabelKeys");
-        if (JsonTree.isEmpty(keys)) {
+        if (JsonTreeAccessors.isEmpty(keys)) {
             return;
         }
         if (!constraint.path("labelSelector").isObject()) {

@@ -1,6 +1,6 @@
 package org.nakhoda.api.core;
 
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -24,55 +24,56 @@ final class VolumeDefaults {
         }
         if (volume.path("projected") instanceof ObjectNode projected) {
             fileMode(projected);
-            for (ObjectNode source : JsonTree.objects(projected, "sources")) {
+            for (ObjectNode source : JsonTreeAccessors.objects(projected, "sources")) {
                 if (source.path("serviceAccountToken") instanceof ObjectNode token) {
-                    JsonTree.defaultNumber(token, "expirationSeconds", 3600);
+                    JsonTreeAccessors.defaultNumber(token, "expirationSeconds", 3600);
                 }
                 items(source.path("downwardAPI"));
             }
         }
         sources(volume);
         if (volume.path("ephemeral").path("volumeClaimTemplate").path("spec") instanceof ObjectNode claim) {
-            JsonTree.defaultChoice(claim, "volumeMode", "Filesystem");
+            JsonTreeAccessors.defaultChoice(claim, "volumeMode", "Filesystem");
         }
         if (volume.path("image") instanceof ObjectNode image) {
-            JsonTree.defaultText(image, "pullPolicy", ContainerDefaults.pullPolicy(JsonTree.text(image, "reference")));
+            JsonTreeAccessors.defaultText(
+                    image, "pullPolicy", ContainerDefaults.pullPolicy(JsonTreeAccessors.text(image, "reference")));
         }
     }
 
     /** Sources that pods' volumes and persistent volumes share. */
     static void sources(ObjectNode holder) {
-        if (holder.path("hostPath") instanceof ObjectNode hostPath && JsonTree.absent(hostPath, "type")) {
+        if (holder.path("hostPath") instanceof ObjectNode hostPath && JsonTreeAccessors.absent(hostPath, "type")) {
             hostPath.put("type", "");
         }
         if (holder.path("iscsi") instanceof ObjectNode iscsi) {
-            JsonTree.defaultText(iscsi, "iscsiInterface", "default");
+            JsonTreeAccessors.defaultText(iscsi, "iscsiInterface", "default");
         }
         if (holder.path("rbd") instanceof ObjectNode rbd) {
-            JsonTree.defaultText(rbd, "pool", "rbd");
-            JsonTree.defaultText(rbd, "user", "admin");
-            JsonTree.defaultText(rbd, "keyring", "/etc/ceph/keyring");
+            JsonTreeAccessors.defaultText(rbd, "pool", "rbd");
+            JsonTreeAccessors.defaultText(rbd, "user", "admin");
+            JsonTreeAccessors.defaultText(rbd, "keyring", "/etc/ceph/keyring");
         }
         if (holder.path("azureDisk") instanceof ObjectNode disk) {
-            JsonTree.defaultChoice(disk, "cachingMode", "ReadWrite");
-            JsonTree.defaultChoice(disk, "kind", "Shared");
-            JsonTree.defaultChoice(disk, "fsType", "ext4");
-            JsonTree.defaultFlag(disk, "readOnly", false);
+            JsonTreeAccessors.defaultChoice(disk, "cachingMode", "ReadWrite");
+            JsonTreeAccessors.defaultChoice(disk, "kind", "Shared");
+            JsonTreeAccessors.defaultChoice(disk, "fsType", "ext4");
+            JsonTreeAccessors.defaultFlag(disk, "readOnly", false);
         }
         if (holder.path("scaleIO") instanceof ObjectNode scaleIo) {
-            JsonTree.defaultText(scaleIo, "storageMode", "ThinProvisioned");
-            JsonTree.defaultText(scaleIo, "fsType", "xfs");
+            JsonTreeAccessors.defaultText(scaleIo, "storageMode", "ThinProvisioned");
+            JsonTreeAccessors.defaultText(scaleIo, "fsType", "xfs");
         }
     }
 
     private static void fileMode(JsonNode source) {
         if (source instanceof ObjectNode files) {
-            JsonTree.defaultNumber(files, "defaultMode", FILE_MODE);
+            JsonTreeAccessors.defaultNumber(files, "defaultMode", FILE_MODE);
         }
     }
 
     private static void items(JsonNode downward) {
-        for (ObjectNode item : JsonTree.objects(downward, "items")) {
+        for (ObjectNode item : JsonTreeAccessors.objects(downward, "items")) {
             ContainerDefaults.fieldReference(item);
         }
     }

@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
@@ -23,14 +23,14 @@ final class VolumeValidation {
 
     /** The volumes by name, for those who mount them; one with a fault is as good as none. */
     static Map<String, JsonNode> validate(JsonNode volumes, FieldPath path, FieldErrors errors) {
-        if (JsonTree.isEmpty(volumes)) {
+        if (JsonTreeAccessors.isEmpty(volumes)) {
             return Map.of();
         }
         Map<String, JsonNode> byName = new HashMap<>();
         int index = 0;
         for (JsonNode volume : volumes) {
             FieldPath at = path.index(index++);
-            String name = JsonTree.text(volume, "name");
+            String name = JsonTreeAccessors.text(volume, "name");
             FieldErrors own = new FieldErrors();
             sources(volume, at, own);
             if (name.isEmpty()) {
@@ -104,7 +104,7 @@ final class VolumeValidation {
                             errors);
                 }
             }
-            default -> VolumeSourceValidation.one(type, source, path, errors);
+            default -> PersistentVolumeSourceValidation.one(type, source, path, errors);
         }
         if (type.equals("hostPath")) {
             JsonNode kind = source.path("type");
@@ -115,7 +115,7 @@ final class VolumeValidation {
     }
 
     private static void emptyDir(JsonNode source, FieldPath path, FieldErrors errors) {
-        Quantity limit = ResourceValidation.quantity(source.path("sizeLimit"));
+        Quantity limit = ResourceRequirementsValidation.quantity(source.path("sizeLimit"));
         if (limit != null && limit.signum() < 0) {
             errors.forbidden(path.child("sizeLimit"), "SizeLimit field must be a valid resource quantity");
         }
@@ -125,7 +125,7 @@ final class VolumeValidation {
         mode(projected, "defaultMode", path, errors);
         Set<String> paths = new HashSet<>();
         int index = 0;
-        for (ObjectNode source : JsonTree.objects(projected, "sources")) {
+        for (ObjectNode source : JsonTreeAccessors.objects(projected, "sources")) {
             FieldPath at = path.child("sources").index(index++);
             for (Map.Entry<String, JsonNode> field : source.properties()) {
                 projection(field.getKey(), field.getValue(), path, at.child(field.getKey()), errors);
@@ -148,12 +148,12 @@ final class VolumeValidation {
             case "serviceAccountToken" -> {
                 ValueValidation.required(source, "path", volume, errors);
                 JsonNode seconds = source.path("expirationSeconds");
-                if (JsonTree.number(source, "expirationSeconds", 3600) < 600) {
+                if (JsonTreeAccessors.number(source, "expirationSeconds", 3600) < 600) {
                     errors.invalid(
                             path.child("expirationSeconds"),
                             seconds,
                             "may not specify a duration less than 10 minutes");
-                } else if (JsonTree.number(source, "expirationSeconds", 3600) > 1L << 32) {
+                } else if (JsonTreeAccessors.number(source, "expirationSeconds", 3600) > 1L << 32) {
                     errors.invalid(
                             path.child("expirationSeconds"),
                             seconds,
@@ -167,10 +167,10 @@ final class VolumeValidation {
 
     /** Two sources must not write the same file. */
     private static void taken(JsonNode source, Set<String> paths, FieldPath path, FieldErrors errors) {
-        for (ObjectNode item : JsonTree.objects(source, "items")) {
-            taken(JsonTree.text(item, "path"), paths, path, errors);
+        for (ObjectNode item : JsonTreeAccessors.objects(source, "items")) {
+            taken(JsonTreeAccessors.text(item, "path"), paths, path, errors);
         }
-        taken(JsonTree.text(source, "path"), paths, path, errors);
+        taken(JsonTreeAccessors.text(source, "path"), paths, path, errors);
     }
 
     private static void taken(String file, Set<String> paths, FieldPath path, FieldErrors errors) {
@@ -180,7 +180,7 @@ final class VolumeValidation {
     }
 
     private static void downward(JsonNode source, FieldPath path, FieldErrors errors) {
-        for (ObjectNode item : JsonTree.objects(source, "items")) {
+        for (ObjectNode item : JsonTreeAccessors.objects(source, "items")) {
             FieldPath at = path; // Kubernetes does not say which item it is
             if (ValueValidation.required(item, "path", at, errors)) {
                 localPath(item.path("path"), at.child("path"), errors);
@@ -208,7 +208,7 @@ final class VolumeValidation {
     }
 
     private static void mode(JsonNode source, String field, FieldPath path, FieldErrors errors) {
-        long mode = JsonTree.number(source, field, 0);
+        long mode = JsonTreeAccessors.number(source, field, 0);
         if (mode < 0 || mode > 511) {
             errors.invalid(
                     path.child(field),
@@ -219,7 +219,7 @@ final class VolumeValidation {
 
     private static void items(JsonNode source, FieldPath path, FieldErrors errors) {
         int index = 0;
-        for (ObjectNode item : JsonTree.objects(source, "items")) {
+        for (ObjectNode item : JsonTreeAccessors.objects(source, "items")) {
             FieldPath at = path.child("items").index(index++);
             ValueValidation.required(item, "key", at, errors);
             if (ValueValidation.required(item, "path", at, errors)) {

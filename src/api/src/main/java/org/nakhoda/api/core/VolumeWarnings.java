@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.validation.FieldPath;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -47,13 +47,13 @@ public final class VolumeWarnings {
 
     /** The volumes of a pod. */
     static List<String> ofPod(JsonNode volumes, FieldPath path) {
-        if (JsonTree.isEmpty(volumes)) {
+        if (JsonTreeAccessors.isEmpty(volumes)) {
             return List.of();
         }
         List<String> warnings = new ArrayList<>(0);
         Set<String> tokens = new HashSet<>();
         int index = 0;
-        for (ObjectNode volume : JsonTree.objects(volumes)) {
+        for (ObjectNode volume : JsonTreeAccessors.objects(volumes)) {
             FieldPath at = path.index(index++);
             sources(volume, at, warnings);
             if (volume.has("gitRepo")) {
@@ -63,8 +63,8 @@ public final class VolumeWarnings {
                     volume.path("ephemeral").path("volumeClaimTemplate").path("spec");
             warnings.addAll(ofClaimSpec(
                     claim, at.child("ephemeral", "volumeClaimTemplate").child("spec")));
-            for (ObjectNode source : JsonTree.objects(volume.path("projected"), "sources")) {
-                String token = JsonTree.text(source, "serviceAccountToken", "path");
+            for (ObjectNode source : JsonTreeAccessors.objects(volume.path("projected"), "sources")) {
+                String token = JsonTreeAccessors.text(source, "serviceAccountToken", "path");
                 if (!token.isEmpty()) {
                     tokens.add(token);
                 }
@@ -79,21 +79,21 @@ public final class VolumeWarnings {
     /** Files that have the name of a token. */
     private static void shadowed(JsonNode volumes, FieldPath path, Set<String> tokens, List<String> warnings) {
         int index = 0;
-        for (ObjectNode volume : JsonTree.objects(volumes)) {
+        for (ObjectNode volume : JsonTreeAccessors.objects(volumes)) {
             FieldPath at = path.index(index++).child("projected", "sources");
-            for (ObjectNode source : JsonTree.objects(volume.path("projected"), "sources")) {
+            for (ObjectNode source : JsonTreeAccessors.objects(volume.path("projected"), "sources")) {
                 for (String kind : List.of("configMap", "secret", "downwardAPI")) {
                     int item = 0;
                     String shown = kind.equals("secret") ? "secrets" : kind;
-                    for (ObjectNode file : JsonTree.objects(source.path(kind), "items")) {
+                    for (ObjectNode file : JsonTreeAccessors.objects(source.path(kind), "items")) {
                         duplicate(
-                                JsonTree.text(file, "path"),
+                                JsonTreeAccessors.text(file, "path"),
                                 tokens,
                                 at.child(shown).index(item++),
                                 warnings);
                     }
                 }
-                String bundle = JsonTree.text(source, "clusterTrustBundle", "path");
+                String bundle = JsonTreeAccessors.text(source, "clusterTrustBundle", "path");
                 duplicate(bundle, tokens, at.child("ClusterTrustBundle"), warnings);
             }
         }
@@ -117,12 +117,13 @@ public final class VolumeWarnings {
         }
         JsonNode spec = volume.path("spec");
         FieldPath path = FieldPath.of("spec");
-        if (JsonTree.text(spec, "persistentVolumeReclaimPolicy").equals("Recycle")) {
+        if (JsonTreeAccessors.text(spec, "persistentVolumeReclaimPolicy").equals("Recycle")) {
             warnings.add("spec.persistentVolumeReclaimPolicy: The Recycle reclaim policy is deprecated. Instead, the "
                     + "recommended approach is to use dynamic provisioning.");
         }
         int index = 0;
-        for (ObjectNode term : JsonTree.objects(spec.path("nodeAffinity").path("required"), "nodeSelectorTerms")) {
+        for (ObjectNode term :
+                JsonTreeAccessors.objects(spec.path("nodeAffinity").path("required"), "nodeSelectorTerms")) {
             FieldPath at = path.child("nodeAffinity", "required")
                     .child("nodeSelectorTerms")
                     .index(index++);
@@ -154,7 +155,7 @@ public final class VolumeWarnings {
             JsonNode storage = spec.path("resources").path(amounts).path("storage");
             if (!storage.isMissingNode() && PodWarnings.isFraction(storage)) {
                 warnings.add(path.child("resources", amounts).key("storage") + ": fractional byte value \""
-                        + JsonTree.scalar(storage) + "\" is invalid, must be an integer");
+                        + JsonTreeAccessors.scalar(storage) + "\" is invalid, must be an integer");
             }
         }
         return warnings;

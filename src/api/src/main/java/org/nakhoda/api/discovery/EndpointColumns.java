@@ -2,8 +2,8 @@ package org.nakhoda.api.discovery;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.ColumnFactories;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -16,35 +16,36 @@ public final class EndpointColumns {
     /** An Endpoints object's addresses, each with its ports. */
     public static String endpoints(ObjectNode endpoints) {
         List<String> all = new ArrayList<>();
-        for (ObjectNode subset : JsonTree.objects(endpoints, "subsets")) {
+        for (ObjectNode subset : JsonTreeAccessors.objects(endpoints, "subsets")) {
             JsonNode ports = subset.path("ports");
             if (ports.isEmpty()) {
-                JsonTree.objects(subset, "addresses").forEach(address -> all.add(JsonTree.text(address, "ip")));
+                JsonTreeAccessors.objects(subset, "addresses")
+                        .forEach(address -> all.add(JsonTreeAccessors.text(address, "ip")));
             }
-            for (ObjectNode port : JsonTree.objects(ports)) {
-                for (ObjectNode address : JsonTree.objects(subset, "addresses")) {
-                    String ip = JsonTree.text(address, "ip");
+            for (ObjectNode port : JsonTreeAccessors.objects(ports)) {
+                for (ObjectNode address : JsonTreeAccessors.objects(subset, "addresses")) {
+                    String ip = JsonTreeAccessors.text(address, "ip");
                     String host = ip.indexOf(':') >= 0 ? "[" + ip + "]" : ip;
-                    all.add(host + ":" + JsonTree.scalar(port.path("port")));
+                    all.add(host + ":" + JsonTreeAccessors.scalar(port.path("port")));
                 }
             }
         }
-        return firstFew(all, Columns.NONE);
+        return firstFew(all, ColumnFactories.NONE);
     }
 
     static String addresses(ObjectNode slice) {
         List<String> all = new ArrayList<>();
-        for (ObjectNode endpoint : JsonTree.objects(slice, "endpoints")) {
-            endpoint.path("addresses").forEach(address -> all.add(JsonTree.scalar(address)));
+        for (ObjectNode endpoint : JsonTreeAccessors.objects(slice, "endpoints")) {
+            endpoint.path("addresses").forEach(address -> all.add(JsonTreeAccessors.scalar(address)));
         }
         return firstFew(all, "<unset>");
     }
 
     static String ports(ObjectNode slice) {
         List<String> all = new ArrayList<>();
-        for (ObjectNode port : JsonTree.objects(slice, "ports")) {
-            String number = JsonTree.scalar(port.path("port"));
-            String shown = number.isEmpty() ? JsonTree.text(port, "name") : number;
+        for (ObjectNode port : JsonTreeAccessors.objects(slice, "ports")) {
+            String number = JsonTreeAccessors.scalar(port.path("port"));
+            String shown = number.isEmpty() ? JsonTreeAccessors.text(port, "name") : number;
             all.add(shown.isEmpty() ? "*" : shown);
         }
         return firstFew(all, "<unset>");

@@ -1,7 +1,7 @@
 package org.nakhoda.api.discovery;
 
-import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.ColumnFactories;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.schema.BuiltinSchemas;
 
@@ -15,11 +15,14 @@ public final class EndpointSliceKind {
                 .schema(BuiltinSchemas.of("io.k8s.api.discovery.v1.EndpointSlice"))
                 .strategy(new EndpointSliceStrategy())
                 .columns(
-                        Columns.NAME,
-                        Columns.text("AddressType", "Family of the addresses", o -> JsonTree.text(o, "addressType")),
-                        Columns.text("Ports", "Ports of every endpoint", EndpointColumns::ports),
-                        Columns.text("Endpoints", "Addresses", EndpointColumns::addresses),
-                        Columns.AGE)
+                        ColumnFactories.NAME,
+                        ColumnFactories.text(
+                                "AddressType",
+                                "Family of the addresses",
+                                o -> JsonTreeAccessors.text(o, "addressType")),
+                        ColumnFactories.text("Ports", "Ports of every endpoint", EndpointColumns::ports),
+                        ColumnFactories.text("Endpoints", "Addresses", EndpointColumns::addresses),
+                        ColumnFactories.AGE)
                 .build();
     }
 }

@@ -3,7 +3,7 @@ package org.nakhoda.api.discovery;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
@@ -26,11 +26,11 @@ final class EndpointSliceStrategy extends ObjectStrategy {
 
     @Override
     public void setDefaults(ObjectNode slice) {
-        for (ObjectNode port : JsonTree.objects(slice, "ports")) {
-            if (JsonTree.absent(port, "name")) {
+        for (ObjectNode port : JsonTreeAccessors.objects(slice, "ports")) {
+            if (JsonTreeAccessors.absent(port, "name")) {
                 port.put("name", "");
             }
-            JsonTree.defaultChoice(port, "protocol", "TCP");
+            JsonTreeAccessors.defaultChoice(port, "protocol", "TCP");
         }
     }
 
@@ -55,12 +55,12 @@ final class EndpointSliceStrategy extends ObjectStrategy {
             return;
         }
         ports(slice.path("ports"), errors);
-        String type = JsonTree.text(slice, "addressType");
+        String type = JsonTreeAccessors.text(slice, "addressType");
         int index = 0;
-        for (ObjectNode endpoint : JsonTree.objects(endpoints)) {
+        for (ObjectNode endpoint : JsonTreeAccessors.objects(endpoints)) {
             FieldPath path = FieldPath.of("endpoints").index(index++);
             FieldPath at = path.child("addresses");
-            String hostname = JsonTree.text(endpoint, "hostname");
+            String hostname = JsonTreeAccessors.text(endpoint, "hostname");
             if (endpoint.has("hostname") && NameValidation.label(hostname) != null) {
                 errors.invalid(path.child("hostname"), hostname, NameValidation.label(hostname));
             }
@@ -70,7 +70,7 @@ final class EndpointSliceStrategy extends ObjectStrategy {
             } else if (addresses.size() > MOST_ADDRESSES) {
                 errors.tooMany(at, addresses.size(), MOST_ADDRESSES);
             }
-            String node = JsonTree.text(endpoint, "nodeName");
+            String node = JsonTreeAccessors.text(endpoint, "nodeName");
             if (endpoint.has("nodeName") && NameValidation.subdomain(node) != null) {
                 errors.invalid(path.child("nodeName"), node, NameValidation.subdomain(node));
             }
@@ -110,9 +110,9 @@ final class EndpointSliceStrategy extends ObjectStrategy {
         }
         Set<String> names = new HashSet<>();
         int index = 0;
-        for (ObjectNode port : JsonTree.objects(ports)) {
+        for (ObjectNode port : JsonTreeAccessors.objects(ports)) {
             FieldPath at = FieldPath.of("ports").index(index++);
-            String name = JsonTree.text(port, "name");
+            String name = JsonTreeAccessors.text(port, "name");
             if (!name.isEmpty() && NameValidation.label(name) != null) {
                 errors.invalid(at.child("name"), name, NameValidation.label(name));
             }
@@ -120,7 +120,7 @@ final class EndpointSliceStrategy extends ObjectStrategy {
                 errors.duplicate(at.child("name"), port.path("name"));
             }
             ValueValidation.oneOf(port, "protocol", List.of("SCTP", "TCP", "UDP"), at, errors);
-            String application = JsonTree.text(port, "appProtocol");
+            String application = JsonTreeAccessors.text(port, "appProtocol");
             if (!application.isEmpty() && NameValidation.qualified(application) != null) {
                 errors.invalid(at.child("appProtocol"), application, NameValidation.qualified(application));
             }

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
@@ -32,14 +32,14 @@ final class EventStrategy extends ObjectStrategy {
     @Override
     public void prepareForCreate(ObjectNode event, Instant now) {
         super.prepareForCreate(event, now);
-        JsonTree.child(event, "deprecatedSource");
+        JsonTreeAccessors.child(event, "deprecatedSource");
     }
 
     @Override
     public void validate(ObjectNode event, FieldErrors errors) {
         super.validate(event, errors);
-        String namespace = JsonTree.text(event, "metadata", "namespace");
-        String regarding = JsonTree.text(event, "regarding", "namespace");
+        String namespace = JsonTreeAccessors.text(event, "metadata", "namespace");
+        String regarding = JsonTreeAccessors.text(event, "regarding", "namespace");
         boolean old = !event.has("eventTime");
         boolean common = List.of("default", "kube-system").contains(namespace);
         if (regarding.isEmpty() ? !common : old && !regarding.equals(namespace)) {
@@ -49,7 +49,7 @@ final class EventStrategy extends ObjectStrategy {
             // an event of the older shape, read and written back
             return;
         }
-        String controller = JsonTree.text(event, "reportingController");
+        String controller = JsonTreeAccessors.text(event, "reportingController");
         if (controller.isEmpty()) {
             errors.required("reportingController", "");
         } else if (NameValidation.qualified(controller) != null) {
@@ -59,12 +59,12 @@ final class EventStrategy extends ObjectStrategy {
         limited(event, "action", true, SHORT, errors);
         limited(event, "reason", true, SHORT, errors);
         limited(event, "note", false, LONG, errors);
-        String type = JsonTree.text(event, "type");
+        String type = JsonTreeAccessors.text(event, "type");
         if (!type.equals("Normal") && !type.equals("Warning")) {
             errors.invalid("type", type, "has invalid value: " + type);
         }
         JsonNode series = event.path("series");
-        if (series.isObject() && JsonTree.number(series, "count", 0) < 2) {
+        if (series.isObject() && JsonTreeAccessors.number(series, "count", 0) < 2) {
             errors.invalid("series.count", series.path("count"), "should be at least 2");
         }
         if (series.isObject() && !series.has("lastObservedTime")) {
@@ -79,7 +79,7 @@ final class EventStrategy extends ObjectStrategy {
     }
 
     private static void limited(ObjectNode event, String field, boolean required, int most, FieldErrors errors) {
-        String text = JsonTree.text(event, field);
+        String text = JsonTreeAccessors.text(event, field);
         if (text.isEmpty() && required) {
             errors.required(field, "");
         } else if (text.length() > most) {

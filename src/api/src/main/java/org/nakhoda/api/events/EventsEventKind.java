@@ -2,7 +2,7 @@ package org.nakhoda.api.events;
 
 import java.util.Arrays;
 import org.nakhoda.api.catalogue.Column;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.core.EventColumns;
 import org.nakhoda.api.schema.BuiltinSchemas;
@@ -20,16 +20,18 @@ public final class EventsEventKind {
                 .schema(BuiltinSchemas.of("io.k8s.api.events.v1.Event"))
                 .strategy(new EventStrategy())
                 .columns(columns())
-                .selectable("regarding.kind", o -> JsonTree.text(o.path("regarding"), "kind"))
-                .selectable("regarding.namespace", o -> JsonTree.text(o.path("regarding"), "namespace"))
-                .selectable("regarding.name", o -> JsonTree.text(o.path("regarding"), "name"))
-                .selectable("regarding.uid", o -> JsonTree.text(o.path("regarding"), "uid"))
-                .selectable("regarding.apiVersion", o -> JsonTree.text(o.path("regarding"), "apiVersion"))
-                .selectable("regarding.resourceVersion", o -> JsonTree.text(o.path("regarding"), "resourceVersion"))
-                .selectable("regarding.fieldPath", o -> JsonTree.text(o.path("regarding"), "fieldPath"))
-                .selectable("reason", o -> JsonTree.text(o, "reason"))
-                .selectable("type", o -> JsonTree.text(o, "type"))
-                .selectable("reportingController", o -> JsonTree.text(o, "reportingController"))
+                .selectable("regarding.kind", o -> JsonTreeAccessors.text(o.path("regarding"), "kind"))
+                .selectable("regarding.namespace", o -> JsonTreeAccessors.text(o.path("regarding"), "namespace"))
+                .selectable("regarding.name", o -> JsonTreeAccessors.text(o.path("regarding"), "name"))
+                .selectable("regarding.uid", o -> JsonTreeAccessors.text(o.path("regarding"), "uid"))
+                .selectable("regarding.apiVersion", o -> JsonTreeAccessors.text(o.path("regarding"), "apiVersion"))
+                .selectable(
+                        "regarding.resourceVersion",
+                        o -> JsonTreeAccessors.text(o.path("regarding"), "resourceVersion"))
+                .selectable("regarding.fieldPath", o -> JsonTreeAccessors.text(o.path("regarding"), "fieldPath"))
+                .selectable("reason", o -> JsonTreeAccessors.text(o, "reason"))
+                .selectable("type", o -> JsonTreeAccessors.text(o, "type"))
+                .selectable("reportingController", o -> JsonTreeAccessors.text(o, "reportingController"))
                 .build();
     }
 

@@ -24,8 +24,8 @@ final class AppliedFields {
         ObjectNode fields = Json.object();
         for (Map.Entry<String, JsonNode> field : value.properties()) {
             String name = field.getKey();
-            ObjectNode below = below(MergeStructure.field(schema, name), field.getValue(), path + "." + name);
-            if (!MergeStructure.isDeclared(schema, name)) {
+            ObjectNode below = below(ValueStructureType.field(schema, name), field.getValue(), path + "." + name);
+            if (!ValueStructureType.isDeclared(schema, name)) {
                 below = itself(below);
             }
             if (below != null) {
@@ -37,7 +37,7 @@ final class AppliedFields {
 
     /** @return null if the value holds nothing that could be managed: a list without elements */
     private static ObjectNode below(Schema schema, JsonNode value, String path) {
-        MergeStructure structure = MergeStructure.of(schema, value);
+        ValueStructureType structure = ValueStructureType.of(schema, value);
         return switch (structure) {
             case LEAF -> Json.object();
             case FIELDS -> fields(schema, (ObjectNode) value, path);
@@ -50,15 +50,15 @@ final class AppliedFields {
                         throw new InvalidConfigurationException(
                                 path, "duplicate entries for key " + PathElement.shown(element));
                     }
-                    elements.set(element, itself(below(MergeStructure.items(schema), item, at)));
+                    elements.set(element, itself(below(ValueStructureType.items(schema), item, at)));
                 }
                 yield elements.isEmpty() ? null : elements;
             }
         };
     }
 
-    private static String element(MergeStructure structure, Schema schema, JsonNode item, String path) {
-        if (structure == MergeStructure.KEYED
+    private static String element(ValueStructureType structure, Schema schema, JsonNode item, String path) {
+        if (structure == ValueStructureType.KEYED
                 && schema.listMapKeys().stream().allMatch(key -> PathElement.key(schema, item, key) == null)) {
             throw new InvalidConfigurationException(
                     path, "a list element has none of its key fields: " + String.join(", ", schema.listMapKeys()));

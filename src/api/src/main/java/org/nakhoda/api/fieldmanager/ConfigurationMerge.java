@@ -20,16 +20,16 @@ final class ConfigurationMerge {
     static void into(Schema schema, ObjectNode live, ObjectNode configuration) {
         for (Map.Entry<String, JsonNode> field : configuration.properties()) {
             String name = field.getKey();
-            live.set(name, merged(MergeStructure.field(schema, name), live.get(name), field.getValue()));
+            live.set(name, merged(ValueStructureType.field(schema, name), live.get(name), field.getValue()));
         }
     }
 
     private static JsonNode merged(Schema schema, JsonNode live, JsonNode stated) {
-        MergeStructure structure = MergeStructure.of(schema, stated);
-        if (live == null || structure == MergeStructure.LEAF || structure != MergeStructure.of(schema, live)) {
+        ValueStructureType structure = ValueStructureType.of(schema, stated);
+        if (live == null || structure == ValueStructureType.LEAF || structure != ValueStructureType.of(schema, live)) {
             return stated.deepCopy();
         }
-        if (structure == MergeStructure.FIELDS) {
+        if (structure == ValueStructureType.FIELDS) {
             into(schema, (ObjectNode) live, (ObjectNode) stated);
             return live;
         }
@@ -40,7 +40,7 @@ final class ConfigurationMerge {
      * The stated elements in their order, and those that only the live list has. Of both, the live list's order decides
      * where it can: an element that only it has comes before the stated ones that follow it there.
      */
-    private static ArrayNode elements(MergeStructure structure, Schema schema, ArrayNode live, ArrayNode stated) {
+    private static ArrayNode elements(ValueStructureType structure, Schema schema, ArrayNode live, ArrayNode stated) {
         Map<String, JsonNode> wanted = new LinkedHashMap<>();
         stated.forEach(item -> wanted.putIfAbsent(structure.element(schema, item), item));
         Map<String, JsonNode> present = new LinkedHashMap<>();
@@ -57,13 +57,14 @@ final class ConfigurationMerge {
             } else if (element.equals(shared.peek())) {
                 while (!done.contains(element)) {
                     String next = toCome.remove();
-                    merged.add(merged(MergeStructure.items(schema), present.get(next), wanted.get(next)));
+                    merged.add(merged(ValueStructureType.items(schema), present.get(next), wanted.get(next)));
                     done.add(next);
                     shared.remove(next);
                 }
             }
         }
-        toCome.forEach(next -> merged.add(merged(MergeStructure.items(schema), present.get(next), wanted.get(next))));
+        toCome.forEach(
+                next -> merged.add(merged(ValueStructureType.items(schema), present.get(next), wanted.get(next))));
         return merged;
     }
 }

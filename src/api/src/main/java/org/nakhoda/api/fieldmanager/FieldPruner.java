@@ -31,10 +31,11 @@ final class FieldPruner {
             if (value == null) {
                 continue;
             }
-            boolean declared = MergeStructure.isDeclared(schema, name);
+            boolean declared = ValueStructureType.isDeclared(schema, name);
             JsonNode keptBelow = kept == null ? null : kept.get(entry.getKey());
             if (goes(entry.getValue(), keptBelow, declared)
-                    || emptied(MergeStructure.field(schema, name), value, (ObjectNode) entry.getValue(), keptBelow)) {
+                    || emptied(
+                            ValueStructureType.field(schema, name), value, (ObjectNode) entry.getValue(), keptBelow)) {
                 object.remove(name);
             }
         }
@@ -46,11 +47,11 @@ final class FieldPruner {
 
     /** Removes below, and says whether this leaves nothing. */
     private static boolean emptied(Schema schema, JsonNode value, ObjectNode last, JsonNode kept) {
-        MergeStructure structure = MergeStructure.of(schema, value);
-        if (structure == MergeStructure.LEAF || value.isEmpty()) {
+        ValueStructureType structure = ValueStructureType.of(schema, value);
+        if (structure == ValueStructureType.LEAF || value.isEmpty()) {
             return false;
         }
-        if (structure == MergeStructure.FIELDS) {
+        if (structure == ValueStructureType.FIELDS) {
             fields(schema, (ObjectNode) value, last, kept);
             return value.isEmpty();
         }
@@ -64,7 +65,7 @@ final class FieldPruner {
             if (goes(lastBelow, keptBelow, false)) {
                 items.remove();
             } else {
-                emptied(MergeStructure.items(schema), item, lastBelow, keptBelow);
+                emptied(ValueStructureType.items(schema), item, lastBelow, keptBelow);
             }
         }
         return value.isEmpty();

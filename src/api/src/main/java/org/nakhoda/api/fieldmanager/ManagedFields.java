@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import org.nakhoda.api.fieldmanager.FieldManager.Operation;
+import org.nakhoda.api.fieldmanager.ManagerIdentity.Operation;
 import org.nakhoda.api.json.Json;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -40,7 +40,7 @@ public final class ManagedFields {
     /**
      * @param time of the last change by this manager, in whole seconds; "" if it is not known
      */
-    public record Entry(FieldManager manager, String time, FieldSet fields) {}
+    public record Entry(ManagerIdentity manager, String time, FieldSet fields) {}
 
     private final List<Entry> entries;
 
@@ -80,7 +80,7 @@ public final class ManagedFields {
         }
         ManagedFields read = NONE;
         for (JsonNode entry : list) {
-            FieldManager manager = new FieldManager(
+            ManagerIdentity manager = new ManagerIdentity(
                     entry.path("manager").asString(""),
                     operation(entry.path("operation").asString("")),
                     entry.path("apiVersion").asString(""),
@@ -113,7 +113,7 @@ public final class ManagedFields {
         return entries.isEmpty();
     }
 
-    public Optional<Entry> find(FieldManager manager) {
+    public Optional<Entry> find(ManagerIdentity manager) {
         for (Entry entry : entries) {
             if (entry.manager().is(manager)) {
                 return Optional.of(entry);
@@ -132,7 +132,7 @@ public final class ManagedFields {
     }
 
     /** With this entry instead of the manager's present one; without it if there are no fields. */
-    ManagedFields with(FieldManager manager, String time, FieldSet fields) {
+    ManagedFields with(ManagerIdentity manager, String time, FieldSet fields) {
         List<Entry> changed = new ArrayList<>(entries.size() + 1);
         boolean found = false;
         for (Entry entry : entries) {
@@ -150,7 +150,7 @@ public final class ManagedFields {
     }
 
     /** Without what changed in every entry but that of one manager, and without managers of versions that are gone. */
-    ManagedFields without(VersionedComparison changes, FieldManager except) {
+    ManagedFields without(VersionedComparison changes, ManagerIdentity except) {
         if (changes.own().isEmpty()) {
             return this;
         }
@@ -184,7 +184,7 @@ public final class ManagedFields {
         for (int i = 1; i < updaters.size() && capped.updaters() > MAX_UPDATERS; i++) {
             Entry younger = updaters.get(i);
             String version = younger.manager().apiVersion();
-            FieldManager bucket = new FieldManager(ANCIENT, Operation.UPDATE, version, "");
+            ManagerIdentity bucket = new ManagerIdentity(ANCIENT, Operation.UPDATE, version, "");
             Entry older = capped.find(bucket).orElse(null);
             if (older == null) {
                 older = updaters.subList(0, i).stream()

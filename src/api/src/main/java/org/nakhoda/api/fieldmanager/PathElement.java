@@ -6,7 +6,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.schema.Schema;
-import org.nakhoda.api.schema.SchemaConformance;
+import org.nakhoda.api.schema.SchemaConformanceResult;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -63,7 +63,7 @@ final class PathElement {
         if (schema == null || schema.defaultValue() != null) {
             return schema == null ? null : schema.defaultValue();
         }
-        return list.items().always().containsKey(name) ? SchemaConformance.zero(schema) : null;
+        return list.items().always().containsKey(name) ? SchemaConformanceResult.zero(schema) : null;
     }
 
     /**

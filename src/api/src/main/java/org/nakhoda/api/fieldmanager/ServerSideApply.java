@@ -4,12 +4,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.nakhoda.api.fieldmanager.FieldManager.Operation;
+import org.nakhoda.api.fieldmanager.KindVersionConversions.Shape;
 import org.nakhoda.api.fieldmanager.ManagedFields.Entry;
-import org.nakhoda.api.fieldmanager.ManagerVersions.Shape;
+import org.nakhoda.api.fieldmanager.ManagerIdentity.Operation;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.schema.Schema;
-import org.nakhoda.api.schema.SchemaConformance;
+import org.nakhoda.api.schema.SchemaConformanceResult;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -30,17 +30,18 @@ public final class ServerSideApply {
     private static final int MAX_ANNOTATION = 256 * 1024;
 
     private final Schema schema;
-    private final FieldManager applier;
+    private final ManagerIdentity applier;
     private final boolean force;
     private final Instant now;
 
-    private final ManagerVersions versions;
+    private final KindVersionConversions versions;
 
     /**
      * @param schema null if nothing is known
      * @param versions in which the fields' other managers may have named them
      */
-    public ServerSideApply(Schema schema, ManagerVersions versions, FieldManager applier, boolean force, Instant now) {
+    public ServerSideApply(
+            Schema schema, KindVersionConversions versions, ManagerIdentity applier, boolean force, Instant now) {
         this.schema = schema;
         this.versions = versions;
         this.applier = applier;
@@ -58,7 +59,7 @@ public final class ServerSideApply {
     public record Conflicts(List<Conflict> list) implements Outcome {}
 
     /** A field, as people read it, and who manages it. */
-    public record Conflict(FieldManager manager, String path) {}
+    public record Conflict(ManagerIdentity manager, String path) {}
 
     /**
      * The managers of an object that is made by applying.
@@ -92,8 +93,8 @@ public final class ServerSideApply {
     }
 
     private ManagedFields unnoted(ObjectNode live) {
-        FieldManager before = new FieldManager(BEFORE_FIRST_APPLY, Operation.UPDATE, applier.apiVersion(), "");
-        return UpdateTracker.created(schema, live, before, now);
+        ManagerIdentity before = new ManagerIdentity(BEFORE_FIRST_APPLY, Operation.UPDATE, applier.apiVersion(), "");
+        return ManagedFieldsUpdateTracker.created(schema, live, before, now);
     }
 
     private Outcome attempt(ObjectNode live, ObjectNode configuration, ManagedFields managed, boolean forced) {
@@ -109,7 +110,7 @@ public final class ServerSideApply {
             object = pruned(object, last, managed.with(applier, "", stated));
         }
         if (schema != null) {
-            SchemaConformance.check(schema, object); // an empty value that is as good as none is no change
+            SchemaConformanceResult.check(schema, object); // an empty value that is as good as none is no change
         }
         VersionedComparison changes = new VersionedComparison(versions, applier.apiVersion(), schema, live, object);
         if (!forced) {
@@ -181,7 +182,7 @@ public final class ServerSideApply {
     /** Without what is nobody's, though a configuration must state it. */
     private static FieldSet managed(FieldSet stated) {
         ObjectNode metadata = Json.object();
-        Comparison.UNMANAGED_METADATA.forEach(name -> metadata.set(PathElement.field(name), Json.object()));
+        FieldComparison.UNMANAGED_METADATA.forEach(name -> metadata.set(PathElement.field(name), Json.object()));
         ObjectNode unmanaged = Json.object();
         unmanaged.set("f:apiVersion", Json.object());
         unmanaged.set("f:kind", Json.object());
@@ -201,7 +202,7 @@ public final class ServerSideApply {
         }
         try {
             if (Json.parse(text) instanceof ObjectNode applied) {
-                Comparison since = Comparison.between(schema, applied, live);
+                FieldComparison since = FieldComparison.between(schema, applied, live);
                 return AppliedFields.of(schema, applied)
                         .difference(since.modified())
                         .difference(since.added())

@@ -32,19 +32,19 @@ public final class StructuralMerge {
     }
 
     private static void atomic(Schema schema, JsonNode value, String path, List<String> found) {
-        if (value.isContainer() && MergeStructure.of(schema, value) == MergeStructure.LEAF) {
+        if (value.isContainer() && ValueStructureType.of(schema, value) == ValueStructureType.LEAF) {
             found.add(path);
         } else if (value.isObject()) {
             for (Map.Entry<String, JsonNode> field : value.properties()) {
                 atomic(
-                        MergeStructure.field(schema, field.getKey()),
+                        ValueStructureType.field(schema, field.getKey()),
                         field.getValue(),
                         path + "." + field.getKey(),
                         found);
             }
         } else if (value.isArray()) {
             for (int i = 0; i < value.size(); i++) {
-                atomic(MergeStructure.items(schema), value.get(i), path + "[" + i + "]", found);
+                atomic(ValueStructureType.items(schema), value.get(i), path + "[" + i + "]", found);
             }
         }
     }

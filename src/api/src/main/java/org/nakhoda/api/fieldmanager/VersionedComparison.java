@@ -3,7 +3,7 @@ package org.nakhoda.api.fieldmanager;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import org.nakhoda.api.fieldmanager.ManagerVersions.Shape;
+import org.nakhoda.api.fieldmanager.KindVersionConversions.Shape;
 import org.nakhoda.api.schema.Schema;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -12,39 +12,40 @@ import tools.jackson.databind.node.ObjectNode;
  * that they write, and one change may be of other fields in each. A version is looked at when a manager of it is.
  */
 final class VersionedComparison {
-    private final ManagerVersions versions;
+    private final KindVersionConversions versions;
     private final String version;
     private final ObjectNode before;
     private final ObjectNode after;
-    private final Comparison own;
-    private final Map<String, Optional<Comparison>> others = new HashMap<>(0);
+    private final FieldComparison own;
+    private final Map<String, Optional<FieldComparison>> others = new HashMap<>(0);
     private FieldSet touched;
 
     /** @param version of the request, in which both states are */
-    VersionedComparison(ManagerVersions versions, String version, Schema schema, ObjectNode before, ObjectNode after) {
+    VersionedComparison(
+            KindVersionConversions versions, String version, Schema schema, ObjectNode before, ObjectNode after) {
         this.versions = versions;
         this.version = version;
         this.before = before;
         this.after = after;
-        this.own = Comparison.between(schema, before, after);
+        this.own = FieldComparison.between(schema, before, after);
     }
 
     /** In the request's version. */
-    Comparison own() {
+    FieldComparison own() {
         return own;
     }
 
     /** Empty if the version is not served any more. */
-    Optional<Comparison> in(String apiVersion) {
+    Optional<FieldComparison> in(String apiVersion) {
         return apiVersion.equals(version) ? Optional.of(own) : others.computeIfAbsent(apiVersion, this::elsewhere);
     }
 
-    private Optional<Comparison> elsewhere(String apiVersion) {
+    private Optional<FieldComparison> elsewhere(String apiVersion) {
         return versions.find(apiVersion).map(shape -> between(shape, before, after));
     }
 
-    static Comparison between(Shape shape, ObjectNode before, ObjectNode after) {
-        return Comparison.between(
+    static FieldComparison between(Shape shape, ObjectNode before, ObjectNode after) {
+        return FieldComparison.between(
                 shape.schema(), shape.from().apply(before), shape.from().apply(after));
     }
 

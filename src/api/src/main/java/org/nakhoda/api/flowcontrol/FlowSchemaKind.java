@@ -1,7 +1,7 @@
 package org.nakhoda.api.flowcontrol;
 
-import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.ColumnFactories;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.schema.BuiltinSchemas;
 import tools.jackson.databind.node.ObjectNode;
@@ -18,29 +18,31 @@ public final class FlowSchemaKind {
                 .schema(BuiltinSchemas.of("io.k8s.api.flowcontrol.v1.FlowSchema"))
                 .strategy(new FlowSchemaStrategy())
                 .columns(
-                        Columns.NAME,
-                        Columns.text(
+                        ColumnFactories.NAME,
+                        ColumnFactories.text(
                                 "PriorityLevel",
                                 "The priority level of its requests",
-                                o -> JsonTree.text(o.path("spec").path("priorityLevelConfiguration"), "name")),
-                        Columns.number(
+                                o -> JsonTreeAccessors.text(o.path("spec").path("priorityLevelConfiguration"), "name")),
+                        ColumnFactories.number(
                                         "MatchingPrecedence",
                                         "The matching schema with the lowest value is used",
-                                        o -> JsonTree.number(o.path("spec"), "matchingPrecedence", 0))
+                                        o -> JsonTreeAccessors.number(o.path("spec"), "matchingPrecedence", 0))
                                 .as("string"),
-                        Columns.text(
+                        ColumnFactories.text(
                                 "DistinguisherMethod",
                                 "How its requests are grouped into flows",
-                                o -> Columns.orNone(JsonTree.text(o.path("spec").path("distinguisherMethod"), "type"))),
-                        Columns.AGE,
-                        Columns.text("MissingPL", "Whether the priority level is missing", FlowSchemaKind::dangling))
+                                o -> ColumnFactories.orNone(
+                                        JsonTreeAccessors.text(o.path("spec").path("distinguisherMethod"), "type"))),
+                        ColumnFactories.AGE,
+                        ColumnFactories.text(
+                                "MissingPL", "Whether the priority level is missing", FlowSchemaKind::dangling))
                 .build();
     }
 
     private static String dangling(ObjectNode schema) {
-        for (ObjectNode condition : JsonTree.objects(schema.path("status"), "conditions")) {
-            if (JsonTree.text(condition, "type").equals("Dangling")) {
-                return JsonTree.text(condition, "status");
+        for (ObjectNode condition : JsonTreeAccessors.objects(schema.path("status"), "conditions")) {
+            if (JsonTreeAccessors.text(condition, "type").equals("Dangling")) {
+                return JsonTreeAccessors.text(condition, "status");
             }
         }
         return "?";

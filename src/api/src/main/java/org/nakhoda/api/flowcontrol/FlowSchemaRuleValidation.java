@@ -1,7 +1,7 @@
 package org.nakhoda.api.flowcontrol;
 
 import java.util.List;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
 import org.nakhoda.api.validation.NameValidation;
@@ -17,11 +17,12 @@ final class FlowSchemaRuleValidation {
     private FlowSchemaRuleValidation() {}
 
     static void validate(ObjectNode rule, FieldPath path, FieldErrors errors) {
-        if (JsonTree.isEmpty(rule.path("resourceRules")) && JsonTree.isEmpty(rule.path("nonResourceRules"))) {
+        if (JsonTreeAccessors.isEmpty(rule.path("resourceRules"))
+                && JsonTreeAccessors.isEmpty(rule.path("nonResourceRules"))) {
             errors.required(path, "at least one of resourceRules and nonResourceRules has to be non-empty");
         }
         int index = 0;
-        for (ObjectNode resources : JsonTree.objects(rule, "resourceRules")) {
+        for (ObjectNode resources : JsonTreeAccessors.objects(rule, "resourceRules")) {
             FieldPath at = path.child("resourceRules").index(index++);
             verbs(resources, at, errors);
             isNamed(resources, "apiGroups", at, errors);
@@ -29,7 +30,7 @@ final class FlowSchemaRuleValidation {
             namespaces(resources, at.child("namespaces"), errors);
         }
         index = 0;
-        for (ObjectNode paths : JsonTree.objects(rule, "nonResourceRules")) {
+        for (ObjectNode paths : JsonTreeAccessors.objects(rule, "nonResourceRules")) {
             FieldPath at = path.child("nonResourceRules").index(index++);
             verbs(paths, at, errors);
             if (isNamed(paths, "nonResourceURLs", at, errors)) {
@@ -44,7 +45,7 @@ final class FlowSchemaRuleValidation {
     /** @return whether the list has single values, and not one that stands for all */
     private static boolean isNamed(ObjectNode rule, String field, FieldPath path, FieldErrors errors) {
         JsonNode values = rule.path(field);
-        if (JsonTree.isEmpty(values)) {
+        if (JsonTreeAccessors.isEmpty(values)) {
             errors.required(path.child(field), "must contain at least one value");
             return false;
         }
@@ -66,8 +67,8 @@ final class FlowSchemaRuleValidation {
 
     private static void namespaces(ObjectNode rule, FieldPath path, FieldErrors errors) {
         JsonNode namespaces = rule.path("namespaces");
-        if (JsonTree.isEmpty(namespaces)) {
-            if (!JsonTree.flag(rule, "clusterScope")) {
+        if (JsonTreeAccessors.isEmpty(namespaces)) {
+            if (!JsonTreeAccessors.flag(rule, "clusterScope")) {
                 errors.required(path, "resource rules that are not cluster scoped must supply at least one namespace");
             }
             return;

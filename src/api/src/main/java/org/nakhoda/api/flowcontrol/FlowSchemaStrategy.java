@@ -1,7 +1,7 @@
 package org.nakhoda.api.flowcontrol;
 
 import java.util.List;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
 import org.nakhoda.api.json.Json;
@@ -29,7 +29,7 @@ final class FlowSchemaStrategy extends ObjectStrategy {
     @Override
     public void setDefaults(ObjectNode schema) {
         if (schema.get("spec") instanceof ObjectNode spec) {
-            JsonTree.defaultNonZero(spec, "matchingPrecedence", 1000);
+            JsonTreeAccessors.defaultNonZero(spec, "matchingPrecedence", 1000);
         }
     }
 
@@ -37,13 +37,13 @@ final class FlowSchemaStrategy extends ObjectStrategy {
     public void validate(ObjectNode schema, FieldErrors errors) {
         super.validate(schema, errors);
         JsonNode spec = schema.path("spec");
-        String name = JsonTree.text(schema, "metadata", "name");
+        String name = JsonTreeAccessors.text(schema, "metadata", "name");
         if (MandatorySpecs.ofSchema(name)
                 .filter(fixed -> !Json.equal(fixed, spec))
                 .isPresent()) {
             errors.invalid(SPEC, spec, "spec of '" + name + "' must equal the fixed value");
         }
-        long precedence = JsonTree.number(spec, "matchingPrecedence", 0);
+        long precedence = JsonTreeAccessors.number(spec, "matchingPrecedence", 0);
         if (precedence < 1 || precedence > LAST) {
             errors.invalid(
                     SPEC.child("matchingPrecedence"),
@@ -59,38 +59,38 @@ final class FlowSchemaStrategy extends ObjectStrategy {
         JsonNode method = spec.path("distinguisherMethod");
         if (method.isObject()) {
             List<String> methods = List.of("ByNamespace", "ByUser");
-            if (!methods.contains(JsonTree.text(method, "type"))) {
+            if (!methods.contains(JsonTreeAccessors.text(method, "type"))) {
                 errors.notSupported(SPEC.child("distinguisherMethod", "type"), method.path("type"), methods);
             }
         }
         JsonNode level = spec.path("priorityLevelConfiguration");
-        if (JsonTree.text(level, "name").isEmpty()) {
+        if (JsonTreeAccessors.text(level, "name").isEmpty()) {
             errors.required(SPEC.child("priorityLevelConfiguration", "name"), "must reference a priority level");
-        } else if (NameValidation.subdomain(JsonTree.text(level, "name")) != null) {
+        } else if (NameValidation.subdomain(JsonTreeAccessors.text(level, "name")) != null) {
             errors.invalid(
                     SPEC.child("priorityLevelConfiguration", "name"),
                     level.path("name"),
-                    NameValidation.subdomain(JsonTree.text(level, "name")));
+                    NameValidation.subdomain(JsonTreeAccessors.text(level, "name")));
         }
         int index = 0;
-        for (ObjectNode rule : JsonTree.objects(spec, "rules")) {
+        for (ObjectNode rule : JsonTreeAccessors.objects(spec, "rules")) {
             rule(rule, SPEC.child("rules").index(index++), errors);
         }
     }
 
     private static void rule(ObjectNode rule, FieldPath path, FieldErrors errors) {
-        if (JsonTree.isEmpty(rule.path("subjects"))) {
+        if (JsonTreeAccessors.isEmpty(rule.path("subjects"))) {
             errors.required(path.child("subjects"), "subjects must contain at least one value");
         }
         int index = 0;
-        for (ObjectNode subject : JsonTree.objects(rule, "subjects")) {
+        for (ObjectNode subject : JsonTreeAccessors.objects(rule, "subjects")) {
             subject(subject, path.child("subjects").index(index++), errors);
         }
         FlowSchemaRuleValidation.validate(rule, path, errors);
     }
 
     private static void subject(ObjectNode subject, FieldPath path, FieldErrors errors) {
-        String kind = JsonTree.text(subject, "kind");
+        String kind = JsonTreeAccessors.text(subject, "kind");
         String field =
                 switch (kind) {
                     case "ServiceAccount" -> "serviceAccount";
@@ -116,13 +116,13 @@ final class FlowSchemaStrategy extends ObjectStrategy {
     }
 
     private static void serviceAccount(JsonNode account, boolean named, FieldPath path, FieldErrors errors) {
-        String name = JsonTree.text(account, "name");
+        String name = JsonTreeAccessors.text(account, "name");
         String fault = !named || name.equals("*") ? null : NameValidation.subdomain(name);
         if (fault != null) {
             errors.invalid(path.child("name"), name, fault);
         }
         if (ValueValidation.required(account, "namespace", path, errors)) {
-            fault = NameValidation.label(JsonTree.text(account, "namespace"));
+            fault = NameValidation.label(JsonTreeAccessors.text(account, "namespace"));
             if (fault != null) {
                 errors.invalid(path.child("namespace"), account.path("namespace"), fault);
             }

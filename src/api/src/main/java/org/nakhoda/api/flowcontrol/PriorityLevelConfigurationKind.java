@@ -1,7 +1,7 @@
 package org.nakhoda.api.flowcontrol;
 
-import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.ColumnFactories;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.schema.BuiltinSchemas;
 import tools.jackson.databind.JsonNode;
@@ -19,22 +19,25 @@ public final class PriorityLevelConfigurationKind {
                 .schema(BuiltinSchemas.of("io.k8s.api.flowcontrol.v1.PriorityLevelConfiguration"))
                 .strategy(new PriorityLevelConfigurationStrategy())
                 .columns(
-                        Columns.NAME,
-                        Columns.text("Type", "Limited, or Exempt from limits", o -> JsonTree.text(o, "spec", "type")),
-                        Columns.text(
+                        ColumnFactories.NAME,
+                        ColumnFactories.text(
+                                "Type",
+                                "Limited, or Exempt from limits",
+                                o -> JsonTreeAccessors.text(o, "spec", "type")),
+                        ColumnFactories.text(
                                 "NominalConcurrencyShares",
                                 "Its share of the server's seats",
                                 o -> orNone(o.path("spec").path("limited").path("nominalConcurrencyShares"))),
-                        Columns.text("Queues", "How many queues it has", o -> orNone(queuing(o, "queues"))),
-                        Columns.text(
+                        ColumnFactories.text("Queues", "How many queues it has", o -> orNone(queuing(o, "queues"))),
+                        ColumnFactories.text(
                                 "HandSize",
                                 "Number of queues in each flow's shuffle shard",
                                 o -> orNone(queuing(o, "handSize"))),
-                        Columns.text(
+                        ColumnFactories.text(
                                 "QueueLengthLimit",
                                 "How many requests a queue holds",
                                 o -> orNone(queuing(o, "queueLengthLimit"))),
-                        Columns.AGE)
+                        ColumnFactories.AGE)
                 .build();
     }
 
@@ -47,6 +50,6 @@ public final class PriorityLevelConfigurationKind {
     }
 
     private static String orNone(JsonNode value) {
-        return Columns.orNone(JsonTree.scalar(value));
+        return ColumnFactories.orNone(JsonTreeAccessors.scalar(value));
     }
 }

@@ -1,7 +1,7 @@
 package org.nakhoda.api.flowcontrol;
 
 import java.util.List;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
 import org.nakhoda.api.json.Json;
@@ -30,17 +30,17 @@ final class PriorityLevelConfigurationStrategy extends ObjectStrategy {
     public void setDefaults(ObjectNode level) {
         JsonNode spec = level.path("spec");
         if (spec.get("limited") instanceof ObjectNode limited) {
-            JsonTree.defaultNumber(limited, "nominalConcurrencyShares", 30);
-            JsonTree.defaultNumber(limited, "lendablePercent", 0);
+            JsonTreeAccessors.defaultNumber(limited, "nominalConcurrencyShares", 30);
+            JsonTreeAccessors.defaultNumber(limited, "lendablePercent", 0);
             if (limited.path("limitResponse").get("queuing") instanceof ObjectNode queuing) {
-                JsonTree.defaultNonZero(queuing, "handSize", 8);
-                JsonTree.defaultNonZero(queuing, "queues", 64);
-                JsonTree.defaultNonZero(queuing, "queueLengthLimit", 50);
+                JsonTreeAccessors.defaultNonZero(queuing, "handSize", 8);
+                JsonTreeAccessors.defaultNonZero(queuing, "queues", 64);
+                JsonTreeAccessors.defaultNonZero(queuing, "queueLengthLimit", 50);
             }
         }
         if (spec.get("exempt") instanceof ObjectNode exempt) {
-            JsonTree.defaultNumber(exempt, "nominalConcurrencyShares", 0);
-            JsonTree.defaultNumber(exempt, "lendablePercent", 0);
+            JsonTreeAccessors.defaultNumber(exempt, "nominalConcurrencyShares", 0);
+            JsonTreeAccessors.defaultNumber(exempt, "lendablePercent", 0);
         }
     }
 
@@ -48,10 +48,10 @@ final class PriorityLevelConfigurationStrategy extends ObjectStrategy {
     public void validate(ObjectNode level, FieldErrors errors) {
         super.validate(level, errors);
         JsonNode spec = level.path("spec");
-        String name = JsonTree.text(level, "metadata", "name");
+        String name = JsonTreeAccessors.text(level, "metadata", "name");
         MandatorySpecs.ofLevel(name).ifPresent(fixed -> {
             if (fixed.has("exempt") && spec instanceof ObjectNode sent) {
-                JsonTree.carry(sent, fixed, "exempt");
+                JsonTreeAccessors.carry(sent, fixed, "exempt");
             }
             if (!Json.equal(fixed, spec)) {
                 errors.invalid(
@@ -61,7 +61,7 @@ final class PriorityLevelConfigurationStrategy extends ObjectStrategy {
                                 + (name.equals("exempt") ? ", except for spec.exempt" : ""));
             }
         });
-        String type = JsonTree.text(spec, "type");
+        String type = JsonTreeAccessors.text(spec, "type");
         boolean limited = type.equals("Limited");
         if (type.isEmpty()) {
             errors.required(SPEC.child("type"), "must be Exempt or Limited");
@@ -95,7 +95,7 @@ final class PriorityLevelConfigurationStrategy extends ObjectStrategy {
         JsonNode response = limited.path("limitResponse");
         FieldPath at = path.child("limitResponse");
         JsonNode queuing = response.path("queuing");
-        switch (JsonTree.text(response, "type")) {
+        switch (JsonTreeAccessors.text(response, "type")) {
             case "Reject" -> {
                 if (queuing.isObject()) {
                     errors.forbidden(at.child("queuing"), "must be nil if limited.limitResponse.type is not Limited");
@@ -115,18 +115,18 @@ final class PriorityLevelConfigurationStrategy extends ObjectStrategy {
 
     private static void queuing(JsonNode queuing, FieldPath path, FieldErrors errors) {
         for (String field : List.of("queueLengthLimit", "queues", "handSize")) {
-            if (JsonTree.number(queuing, field, 0) <= 0) {
+            if (JsonTreeAccessors.number(queuing, field, 0) <= 0) {
                 errors.invalid(path.child(field), queuing.path(field), "must be positive");
             }
         }
-        if (JsonTree.number(queuing, "queues", 0) > MOST_QUEUES) {
+        if (JsonTreeAccessors.number(queuing, "queues", 0) > MOST_QUEUES) {
             errors.invalid(path.child("queues"), queuing.path("queues"), "must not be greater than " + MOST_QUEUES);
         }
-        if (JsonTree.number(queuing, "handSize", 0) > JsonTree.number(queuing, "queues", 0)) {
+        if (JsonTreeAccessors.number(queuing, "handSize", 0) > JsonTreeAccessors.number(queuing, "queues", 0)) {
             errors.invalid(
                     path.child("handSize"),
                     queuing.path("handSize"),
-                    "should not be greater than queues (" + JsonTree.number(queuing, "queues", 0) + ")");
+                    "should not be greater than queues (" + JsonTreeAccessors.number(queuing, "queues", 0) + ")");
         }
     }
 }

@@ -180,7 +180,7 @@ public final class Json {
     /** The fields of a document that stand several times, such as {@code spec.containers[0].image}; the first hundred. */
     public static List<String> repeatedFields(byte[] utf8) {
         try (JsonParser parser = TOLERANT.createParser(utf8)) {
-            return DuplicateFields.of(parser);
+            return DuplicateFieldFinder.of(parser);
         }
     }
 

@@ -82,18 +82,19 @@ final class YamlReader {
         if (anchored == null) {
             throw fault(alias, "there is no anchor &" + alias.getAlias() + " before this alias");
         }
-        if (depth + JsonExtent.depth(anchored) > Json.MAX_DEPTH) {
+        if (depth + JsonDepthAndSize.depth(anchored) > Json.MAX_DEPTH) {
             throw tooDeep(alias);
         }
-        repeated += JsonExtent.size(anchored);
+        repeated += JsonDepthAndSize.size(anchored);
         if (repeated > Yaml.MAX_CHARACTERS) {
             throw fault(alias, "the aliases expand to more than " + Yaml.MAX_CHARACTERS + " characters");
         }
-        repeatedHeap += DecodedSize.of(anchored);
-        if (repeatedHeap > DecodedSize.MAX_COPIED) {
+        repeatedHeap += DecodedHeapEstimate.of(anchored);
+        if (repeatedHeap > DecodedHeapEstimate.MAX_COPIED) {
             throw fault(
                     alias,
-                    "the aliases expand to more than " + (DecodedSize.MAX_COPIED >> 20) + " MiB of decoded values");
+                    "the aliases expand to more than " + (DecodedHeapEstimate.MAX_COPIED >> 20)
+                            + " MiB of decoded values");
         }
         return anchored.deepCopy();
     }
@@ -160,7 +161,7 @@ final class YamlReader {
                     .orElse("");
             throw new YamlException(line + "key \"" + key + "\" already set in map");
         }
-        if (twice.size() < DuplicateFields.MAX_FOUND && !twice.contains(place.toString())) {
+        if (twice.size() < DuplicateFieldFinder.MAX_FOUND && !twice.contains(place.toString())) {
             twice.add(place.toString());
         }
     }

@@ -3,8 +3,8 @@ package org.nakhoda.api.masters;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
-import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.ColumnFactories;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.catalogue.Scope;
@@ -44,20 +44,24 @@ public final class MasterKind {
                                 "status", HandWrittenSchema.object("The observed state of the master.", status()))))
                 .strategy(new ObjectStrategy(Scope.CLUSTER, ObjectStrategy.Shape.PLAIN, NameValidation::subdomain))
                 .columns(
-                        Columns.NAME,
-                        Columns.text("Role", "Leader, Follower, Learner or Alone", o -> status(o, "role")),
-                        Columns.text(
+                        ColumnFactories.NAME,
+                        ColumnFactories.text("Role", "Leader, Follower, Learner or Alone", o -> status(o, "role")),
+                        ColumnFactories.text(
                                 "Primary",
                                 "Whether its database is the primary",
                                 o -> o.path("status").path("primary").asBoolean(false) ? "yes" : "no"),
-                        Columns.text("Epoch", "The leadership epoch that it knows", o -> status(o, "epoch")),
-                        Columns.text(
+                        ColumnFactories.text("Epoch", "The leadership epoch that it knows", o -> status(o, "epoch")),
+                        ColumnFactories.text(
                                 "Lag",
                                 "Replication lag of its database, in bytes",
-                                o -> Columns.orNone(status(o, "lagBytes"))),
-                        Columns.text("Contact", "Time since its last contact with the leader", MasterKind::contact),
-                        Columns.text("Address", "Address of its API server", MasterKind::address),
-                        Columns.wide("Trouble", "Current problem, if any", o -> Columns.orNone(status(o, "trouble"))))
+                                o -> ColumnFactories.orNone(status(o, "lagBytes"))),
+                        ColumnFactories.text(
+                                "Contact", "Time since its last contact with the leader", MasterKind::contact),
+                        ColumnFactories.text("Address", "Address of its API server", MasterKind::address),
+                        ColumnFactories.wide(
+                                "Trouble",
+                                "Current problem, if any",
+                                o -> ColumnFactories.orNone(status(o, "trouble"))))
                 .build();
     }
 
@@ -91,16 +95,16 @@ public final class MasterKind {
     }
 
     private static String status(ObjectNode master, String field) {
-        return JsonTree.scalar(master.path("status").path(field));
+        return JsonTreeAccessors.scalar(master.path("status").path(field));
     }
 
     private static String contact(ObjectNode master) {
         JsonNode seconds = master.path("status").path("lastContactSeconds");
-        return seconds.isNumber() ? String.format(Locale.ROOT, "%.1fs", seconds.asDouble()) : Columns.NONE;
+        return seconds.isNumber() ? String.format(Locale.ROOT, "%.1fs", seconds.asDouble()) : ColumnFactories.NONE;
     }
 
     private static String address(ObjectNode master) {
         JsonNode spec = master.path("spec");
-        return JsonTree.text(spec, "address") + ":" + JsonTree.scalar(spec.path("apiPort"));
+        return JsonTreeAccessors.text(spec, "address") + ":" + JsonTreeAccessors.scalar(spec.path("apiPort"));
     }
 }

@@ -2,8 +2,8 @@ package org.nakhoda.api.metrics;
 
 import java.util.Map;
 import org.nakhoda.api.catalogue.Column;
-import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.ColumnFactories;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.catalogue.Scope;
@@ -18,8 +18,8 @@ public final class MetricsKinds {
     public static final String GROUP = "metrics.k8s.io";
     private static final String VERSION = "v1beta1";
     private static final String SCHEMAS = "io.k8s.metrics.pkg.apis.metrics.v1beta1.";
-    private static final Column WINDOW =
-            Columns.text("Window", "Window over which CPU usage was measured", o -> JsonTree.text(o, "window"));
+    private static final Column WINDOW = ColumnFactories.text(
+            "Window", "Window over which CPU usage was measured", o -> JsonTreeAccessors.text(o, "window"));
 
     private MetricsKinds() {}
 
@@ -31,9 +31,10 @@ public final class MetricsKinds {
                 .schema(schema("NodeMetrics", "Resource usage of a node.", "usage", usage()))
                 .strategy(new ObjectStrategy(Scope.CLUSTER, ObjectStrategy.Shape.PLAIN, NameValidation::subdomain))
                 .columns(
-                        Columns.NAME,
-                        Columns.text("cpu", "CPUs in use", o -> JsonTree.text(o, "usage", "cpu")),
-                        Columns.text("memory", "Bytes in use", o -> JsonTree.text(o, "usage", "memory")),
+                        ColumnFactories.NAME,
+                        ColumnFactories.text("cpu", "CPUs in use", o -> JsonTreeAccessors.text(o, "usage", "cpu")),
+                        ColumnFactories.text(
+                                "memory", "Bytes in use", o -> JsonTreeAccessors.text(o, "usage", "memory")),
                         WINDOW)
                 .build();
     }
@@ -52,9 +53,9 @@ public final class MetricsKinds {
                         HandWrittenSchema.list("The running containers.", container)))
                 .strategy(new ObjectStrategy(ObjectStrategy.Shape.PLAIN))
                 .columns(
-                        Columns.NAME,
-                        Columns.text("cpu", "CPUs in use by all containers", o -> sum(o, "cpu")),
-                        Columns.text("memory", "Bytes in use by all containers", o -> sum(o, "memory")),
+                        ColumnFactories.NAME,
+                        ColumnFactories.text("cpu", "CPUs in use by all containers", o -> sum(o, "cpu")),
+                        ColumnFactories.text("memory", "Bytes in use by all containers", o -> sum(o, "memory")),
                         WINDOW)
                 .build();
     }
@@ -78,8 +79,8 @@ public final class MetricsKinds {
 
     private static String sum(ObjectNode pod, String resource) {
         Quantity sum = Quantity.ZERO;
-        for (ObjectNode container : JsonTree.objects(pod, "containers")) {
-            sum = sum.add(Quantity.parse(JsonTree.text(container, "usage", resource)));
+        for (ObjectNode container : JsonTreeAccessors.objects(pod, "containers")) {
+            sum = sum.add(Quantity.parse(JsonTreeAccessors.text(container, "usage", resource)));
         }
         return sum.toString();
     }

@@ -1,7 +1,7 @@
 package org.nakhoda.api.networking;
 
-import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.ColumnFactories;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.schema.BuiltinSchemas;
 import tools.jackson.databind.JsonNode;
@@ -18,20 +18,23 @@ public final class IngressClassKind {
                 .schema(BuiltinSchemas.of("io.k8s.api.networking.v1.IngressClass"))
                 .strategy(new IngressClassStrategy())
                 .columns(
-                        Columns.NAME,
-                        Columns.text("Controller", "The controller", o -> JsonTree.text(o.path("spec"), "controller")),
-                        Columns.text("Parameters", "Reference to its parameters", IngressClassKind::parameters),
-                        Columns.AGE)
+                        ColumnFactories.NAME,
+                        ColumnFactories.text(
+                                "Controller",
+                                "The controller",
+                                o -> JsonTreeAccessors.text(o.path("spec"), "controller")),
+                        ColumnFactories.text("Parameters", "Reference to its parameters", IngressClassKind::parameters),
+                        ColumnFactories.AGE)
                 .build();
     }
 
     private static String parameters(ObjectNode ingressClass) {
         JsonNode parameters = ingressClass.path("spec").path("parameters");
         if (!parameters.isObject()) {
-            return Columns.NONE;
+            return ColumnFactories.NONE;
         }
-        String group = JsonTree.text(parameters, "apiGroup");
-        String kind = JsonTree.text(parameters, "kind");
-        return (group.isEmpty() ? kind : kind + "." + group) + "/" + JsonTree.text(parameters, "name");
+        String group = JsonTreeAccessors.text(parameters, "apiGroup");
+        String kind = JsonTreeAccessors.text(parameters, "kind");
+        return (group.isEmpty() ? kind : kind + "." + group) + "/" + JsonTreeAccessors.text(parameters, "name");
     }
 }

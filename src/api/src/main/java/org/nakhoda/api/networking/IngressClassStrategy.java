@@ -1,7 +1,7 @@
 package org.nakhoda.api.networking;
 
 import java.util.List;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
 import org.nakhoda.api.validation.FieldErrors;
@@ -23,7 +23,7 @@ final class IngressClassStrategy extends ObjectStrategy {
     @Override
     public void setDefaults(ObjectNode ingressClass) {
         if (ingressClass.path("spec").get("parameters") instanceof ObjectNode parameters) {
-            JsonTree.defaultChoice(parameters, "scope", "Cluster");
+            JsonTreeAccessors.defaultChoice(parameters, "scope", "Cluster");
         }
     }
 
@@ -31,7 +31,7 @@ final class IngressClassStrategy extends ObjectStrategy {
     public void validate(ObjectNode ingressClass, FieldErrors errors) {
         super.validate(ingressClass, errors);
         JsonNode spec = ingressClass.path("spec");
-        String controller = JsonTree.text(spec, "controller");
+        String controller = JsonTreeAccessors.text(spec, "controller");
         FieldPath path = SPEC.child("controller");
         if (controller.isEmpty()) {
             errors.required(path, "");
@@ -51,26 +51,26 @@ final class IngressClassStrategy extends ObjectStrategy {
     private static void parameters(JsonNode parameters, FieldPath path, FieldErrors errors) {
         for (String field : List.of("kind", "name")) {
             if (ValueValidation.required(parameters, field, path, errors)) {
-                String fault = NameValidation.pathSegment(JsonTree.text(parameters, field));
+                String fault = NameValidation.pathSegment(JsonTreeAccessors.text(parameters, field));
                 if (fault != null) {
                     errors.invalid(path.child(field), parameters.path(field), fault);
                 }
             }
         }
-        String group = JsonTree.text(parameters, "apiGroup");
+        String group = JsonTreeAccessors.text(parameters, "apiGroup");
         if (parameters.has("apiGroup") && NameValidation.subdomain(group) != null) {
             errors.invalid(path.child("apiGroup"), group, NameValidation.subdomain(group));
         }
         ValueValidation.oneOf(parameters, "scope", List.of("Cluster", "Namespace"), path, errors);
-        String namespace = JsonTree.text(parameters, "namespace");
-        if (JsonTree.text(parameters, "scope").equals("Namespace")) {
+        String namespace = JsonTreeAccessors.text(parameters, "namespace");
+        if (JsonTreeAccessors.text(parameters, "scope").equals("Namespace")) {
             if (!parameters.has("namespace")) {
                 errors.required(path.child("namespace"), "`parameters.scope` is set to 'Namespace'");
             } else if (NameValidation.label(namespace) != null) {
                 errors.invalid(path.child("namespace"), namespace, NameValidation.label(namespace));
             }
         } else if (parameters.has("namespace")
-                && JsonTree.text(parameters, "scope").equals("Cluster")) {
+                && JsonTreeAccessors.text(parameters, "scope").equals("Cluster")) {
             errors.forbidden(path.child("namespace"), "`parameters.scope` is set to 'Cluster'");
         }
     }

@@ -3,8 +3,8 @@ package org.nakhoda.api.networking;
 import java.util.ArrayList;
 import java.util.List;
 import org.nakhoda.api.catalogue.Column;
-import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.ColumnFactories;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.core.LoadBalancerStatus;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -17,18 +17,18 @@ final class IngressColumns {
 
     static Column[] columns() {
         return new Column[] {
-            Columns.NAME,
-            Columns.text(
+            ColumnFactories.NAME,
+            ColumnFactories.text(
                     "Class",
                     "Which controller serves it",
-                    i -> Columns.orNone(JsonTree.text(i, "spec", "ingressClassName"))),
-            Columns.text("Hosts", "Host names that it routes", IngressColumns::hosts),
-            Columns.text("Address", "Addresses of the load balancer", LoadBalancerStatus::shown),
-            Columns.text(
+                    i -> ColumnFactories.orNone(JsonTreeAccessors.text(i, "spec", "ingressClassName"))),
+            ColumnFactories.text("Hosts", "Host names that it routes", IngressColumns::hosts),
+            ColumnFactories.text("Address", "Addresses of the load balancer", LoadBalancerStatus::shown),
+            ColumnFactories.text(
                     "Ports",
                     "80, and 443 with TLS",
                     i -> i.path("spec").path("tls").isEmpty() ? "80" : "80, 443"),
-            Columns.AGE
+            ColumnFactories.AGE
         };
     }
 
@@ -36,9 +36,9 @@ final class IngressColumns {
         JsonNode rules = ingress.path("spec").path("rules");
         List<String> hosts = new ArrayList<>(HOSTS_SHOWN);
         boolean more = false;
-        for (ObjectNode rule : JsonTree.objects(rules)) {
+        for (ObjectNode rule : JsonTreeAccessors.objects(rules)) {
             more |= hosts.size() == HOSTS_SHOWN;
-            String host = JsonTree.text(rule, "host");
+            String host = JsonTreeAccessors.text(rule, "host");
             if (!more && !host.isEmpty()) {
                 hosts.add(host);
             }

@@ -1,7 +1,7 @@
 package org.nakhoda.api.networking;
 
 import java.util.List;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.core.LoadBalancerStatus;
 import org.nakhoda.api.json.Json;
@@ -32,18 +32,18 @@ final class IngressStrategy extends ObjectStrategy {
             errors.invalid(
                     SPEC, spec.isMissingNode() ? null : spec, "either `defaultBackend` or `rules` must be specified");
         }
-        String className = JsonTree.text(spec, "ingressClassName");
+        String className = JsonTreeAccessors.text(spec, "ingressClassName");
         if (spec.has("ingressClassName") && NameValidation.subdomain(className) != null) {
             errors.invalid(SPEC.child("ingressClassName"), className, NameValidation.subdomain(className));
         }
         int tls = 0;
-        for (ObjectNode secured : JsonTree.objects(spec, "tls")) {
+        for (ObjectNode secured : JsonTreeAccessors.objects(spec, "tls")) {
             FieldPath path = SPEC.child("tls").index(tls++);
             int position = 0;
             for (JsonNode host : secured.path("hosts")) {
                 host(host.asString(""), path.child("hosts").index(position++), errors);
             }
-            String secret = JsonTree.text(secured, "secretName");
+            String secret = JsonTreeAccessors.text(secured, "secretName");
             String fault = secret.isEmpty() ? null : NameValidation.subdomain(secret);
             if (fault != null) {
                 errors.invalid(path.child("secretName"), secret, fault);
@@ -53,7 +53,7 @@ final class IngressStrategy extends ObjectStrategy {
             backend(fallback, SPEC.child("defaultBackend"), errors);
         }
         int index = 0;
-        for (ObjectNode rule : JsonTree.objects(rules)) {
+        for (ObjectNode rule : JsonTreeAccessors.objects(rules)) {
             rule(rule, SPEC.child("rules").index(index++), errors);
         }
     }
@@ -66,8 +66,8 @@ final class IngressStrategy extends ObjectStrategy {
 
     /** Two ways of naming the class must not name two. */
     private static void classNamedOnce(ObjectNode ingress, FieldErrors errors) {
-        String annotation = JsonTree.text(ingress.path("metadata").path("annotations"), CLASS_ANNOTATION);
-        String className = JsonTree.text(ingress, "spec", "ingressClassName");
+        String annotation = JsonTreeAccessors.text(ingress.path("metadata").path("annotations"), CLASS_ANNOTATION);
+        String className = JsonTreeAccessors.text(ingress, "spec", "ingressClassName");
         if (!annotation.isEmpty() && !className.isEmpty() && !annotation.equals(className)) {
             errors.invalid(
                     "annotations." + CLASS_ANNOTATION,
@@ -101,7 +101,7 @@ final class IngressStrategy extends ObjectStrategy {
     }
 
     private static void rule(ObjectNode rule, FieldPath path, FieldErrors errors) {
-        String host = JsonTree.text(rule, "host");
+        String host = JsonTreeAccessors.text(rule, "host");
         if (AddressValidation.resemblesIp(host)) {
             errors.invalid(path.child("host"), host, "must be a DNS name, not an IP address");
         } else if (!host.isEmpty()) {
@@ -114,19 +114,19 @@ final class IngressStrategy extends ObjectStrategy {
             errors.required(path.child("http", "paths"), "");
         }
         int index = 0;
-        for (ObjectNode one : JsonTree.objects(rule.path("http"), "paths")) {
+        for (ObjectNode one : JsonTreeAccessors.objects(rule.path("http"), "paths")) {
             FieldPath at = path.child("http", "paths").index(index++);
             if (!one.has("pathType")) {
                 errors.required(at.child("pathType"), "pathType must be specified");
                 continue;
             }
             ValueValidation.oneOf(one, "pathType", List.of("Exact", "ImplementationSpecific", "Prefix"), at, errors);
-            String type = JsonTree.text(one, "pathType");
+            String type = JsonTreeAccessors.text(one, "pathType");
             if (type.equals("Exact") || type.equals("Prefix")) {
-                path(JsonTree.text(one, "path"), at.child("path"), errors);
-            } else if (!JsonTree.text(one, "path").isEmpty()
-                    && !JsonTree.text(one, "path").startsWith("/")) {
-                errors.invalid(at.child("path"), JsonTree.text(one, "path"), "must be an absolute path");
+                path(JsonTreeAccessors.text(one, "path"), at.child("path"), errors);
+            } else if (!JsonTreeAccessors.text(one, "path").isEmpty()
+                    && !JsonTreeAccessors.text(one, "path").startsWith("/")) {
+                errors.invalid(at.child("path"), JsonTreeAccessors.text(one, "path"), "must be an absolute path");
             }
             backend(one.path("backend"), at.child("backend"), errors);
         }
@@ -139,25 +139,26 @@ final class IngressStrategy extends ObjectStrategy {
             errors.invalid(path, "", "must name either a service or a resource");
         } else if (service.isObject()) {
             if (ValueValidation.required(service, "name", path.child("service"), errors)
-                    && NameValidation.dns1035Label(JsonTree.text(service, "name")) != null) {
+                    && NameValidation.dns1035Label(JsonTreeAccessors.text(service, "name")) != null) {
                 errors.invalid(
                         path.child("service", "name"),
                         service.path("name"),
-                        NameValidation.dns1035Label(JsonTree.text(service, "name")));
+                        NameValidation.dns1035Label(JsonTreeAccessors.text(service, "name")));
             }
-            boolean named = !JsonTree.text(service.path("port"), "name").isEmpty();
-            boolean numbered = JsonTree.number(service.path("port"), "number", 0) != 0;
+            boolean named =
+                    !JsonTreeAccessors.text(service.path("port"), "name").isEmpty();
+            boolean numbered = JsonTreeAccessors.number(service.path("port"), "number", 0) != 0;
             if (numbered) {
                 ValueValidation.port(
                         service.path("port").path("number"),
                         path.child("service", "port").child("number"),
                         errors);
             }
-            if (named && NameValidation.portName(JsonTree.text(service.path("port"), "name")) != null) {
+            if (named && NameValidation.portName(JsonTreeAccessors.text(service.path("port"), "name")) != null) {
                 errors.invalid(
                         path.child("service", "port").child("name"),
                         service.path("port").path("name"),
-                        NameValidation.portName(JsonTree.text(service.path("port"), "name")));
+                        NameValidation.portName(JsonTreeAccessors.text(service.path("port"), "name")));
             }
             if (named && numbered) {
                 errors.invalid(path, "", "cannot set both port name & port number");

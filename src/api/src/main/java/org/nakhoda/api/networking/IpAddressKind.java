@@ -1,8 +1,8 @@
 package org.nakhoda.api.networking;
 
 import java.util.Locale;
-import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.ColumnFactories;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.schema.BuiltinSchemas;
 import tools.jackson.databind.JsonNode;
@@ -20,20 +20,20 @@ public final class IpAddressKind {
                 .schema(BuiltinSchemas.of("io.k8s.api.networking.v1.IPAddress"))
                 .strategy(new IpAddressStrategy())
                 .columns(
-                        Columns.NAME,
-                        Columns.text("ParentRef", "The object that it is allocated to", IpAddressKind::parent),
-                        Columns.AGE)
+                        ColumnFactories.NAME,
+                        ColumnFactories.text("ParentRef", "The object that it is allocated to", IpAddressKind::parent),
+                        ColumnFactories.AGE)
                 .build();
     }
 
     private static String parent(ObjectNode address) {
         JsonNode parent = address.path("spec").path("parentRef");
         if (!parent.isObject()) {
-            return Columns.NONE;
+            return ColumnFactories.NONE;
         }
-        String group = JsonTree.text(parent, "group");
-        String resource = JsonTree.text(parent, "resource") + (group.isEmpty() ? "" : "." + group);
-        return resource.toLowerCase(Locale.ROOT) + "/" + JsonTree.text(parent, "namespace") + "/"
-                + JsonTree.text(parent, "name");
+        String group = JsonTreeAccessors.text(parent, "group");
+        String resource = JsonTreeAccessors.text(parent, "resource") + (group.isEmpty() ? "" : "." + group);
+        return resource.toLowerCase(Locale.ROOT) + "/" + JsonTreeAccessors.text(parent, "namespace") + "/"
+                + JsonTreeAccessors.text(parent, "name");
     }
 }

@@ -1,6 +1,6 @@
 package org.nakhoda.api.networking;
 
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
 import org.nakhoda.api.validation.AddressValidation;
@@ -39,7 +39,7 @@ final class IpAddressStrategy extends ObjectStrategy {
 
     private static void named(
             JsonNode parent, String field, NameValidation.Rule rule, boolean required, FieldErrors errors) {
-        String value = JsonTree.text(parent, field);
+        String value = JsonTreeAccessors.text(parent, field);
         if (value.isEmpty()) {
             if (required) {
                 errors.required(PARENT.child(field), "");

@@ -2,7 +2,7 @@ package org.nakhoda.api.networking;
 
 import java.util.List;
 import org.nakhoda.api.catalogue.Conversion;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import tools.jackson.databind.JsonNode;
@@ -34,9 +34,9 @@ final class NetworkPodConversion implements Conversion {
         copy(METADATA, pod.path("metadata"), shown.putObject("metadata"));
         ObjectNode spec = shown.putObject("spec");
         copy(SPEC, pod.path("spec"), spec);
-        JsonTree.objects(pod.path("spec"), "containers").forEach(container -> ports(container, spec));
-        for (ObjectNode container : JsonTree.objects(pod.path("spec"), "initContainers")) {
-            if (JsonTree.text(container, "restartPolicy").equals("Always")) {
+        JsonTreeAccessors.objects(pod.path("spec"), "containers").forEach(container -> ports(container, spec));
+        for (ObjectNode container : JsonTreeAccessors.objects(pod.path("spec"), "initContainers")) {
+            if (JsonTreeAccessors.text(container, "restartPolicy").equals("Always")) {
                 ports(container, spec);
             }
         }
@@ -46,13 +46,13 @@ final class NetworkPodConversion implements Conversion {
 
     private static void ports(ObjectNode container, ObjectNode spec) {
         ArrayNode named = Json.object().putArray("ports");
-        for (ObjectNode port : JsonTree.objects(container, "ports")) {
-            if (!JsonTree.text(port, "name").isEmpty()) {
+        for (ObjectNode port : JsonTreeAccessors.objects(container, "ports")) {
+            if (!JsonTreeAccessors.text(port, "name").isEmpty()) {
                 copy(PORT, port, named.addObject());
             }
         }
         if (!named.isEmpty()) {
-            JsonTree.list(spec, "containers").addObject().set("ports", named);
+            JsonTreeAccessors.list(spec, "containers").addObject().set("ports", named);
         }
     }
 

@@ -1,8 +1,8 @@
 package org.nakhoda.api.networking;
 
 import java.util.Map;
-import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.ColumnFactories;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.masters.MasterKind;
@@ -34,19 +34,21 @@ public final class NetworkPodKind {
                                 "status", HandWrittenSchema.object("As in the pod.", status()))))
                 .strategy(new ObjectStrategy(ObjectStrategy.Shape.PLAIN))
                 .columns(
-                        Columns.NAME,
-                        Columns.text(
-                                "Phase", "Phase of the pod", o -> Columns.orNone(JsonTree.text(o, "status", "phase"))),
-                        Columns.text(
+                        ColumnFactories.NAME,
+                        ColumnFactories.text(
+                                "Phase",
+                                "Phase of the pod",
+                                o -> ColumnFactories.orNone(JsonTreeAccessors.text(o, "status", "phase"))),
+                        ColumnFactories.text(
                                 "IP",
                                 "Addresses of the pod",
-                                o -> Columns.orNone(
-                                        Columns.each(o.path("status").path("podIPs"), "ip"))),
-                        Columns.text(
+                                o -> ColumnFactories.orNone(
+                                        ColumnFactories.each(o.path("status").path("podIPs"), "ip"))),
+                        ColumnFactories.text(
                                 "Node",
                                 "Node that runs the pod",
-                                o -> Columns.orNone(JsonTree.text(o, "spec", "nodeName"))))
-                .selectable("spec.nodeName", o -> JsonTree.text(o, "spec", "nodeName"))
+                                o -> ColumnFactories.orNone(JsonTreeAccessors.text(o, "spec", "nodeName"))))
+                .selectable("spec.nodeName", o -> JsonTreeAccessors.text(o, "spec", "nodeName"))
                 .build();
     }
 

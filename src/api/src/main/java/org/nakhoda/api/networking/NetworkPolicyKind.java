@@ -1,6 +1,6 @@
 package org.nakhoda.api.networking;
 
-import org.nakhoda.api.catalogue.Columns;
+import org.nakhoda.api.catalogue.ColumnFactories;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.schema.BuiltinSchemas;
 
@@ -15,12 +15,12 @@ public final class NetworkPolicyKind {
                 .schema(BuiltinSchemas.of("io.k8s.api.networking.v1.NetworkPolicy"))
                 .strategy(new NetworkPolicyStrategy())
                 .columns(
-                        Columns.NAME,
-                        Columns.text(
+                        ColumnFactories.NAME,
+                        ColumnFactories.text(
                                 "Pod-Selector",
                                 "The pods that it applies to",
-                                o -> Columns.selector(o.path("spec").path("podSelector"))),
-                        Columns.AGE)
+                                o -> ColumnFactories.selector(o.path("spec").path("podSelector"))),
+                        ColumnFactories.AGE)
                 .build();
     }
 }

@@ -2,7 +2,7 @@ package org.nakhoda.api.networking;
 
 import java.util.List;
 import java.util.Optional;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.core.SelectorValidation;
 import org.nakhoda.api.net.IpPrefix;
@@ -27,16 +27,16 @@ final class NetworkPolicyStrategy extends ObjectStrategy {
         if (!(policy.get("spec") instanceof ObjectNode spec)) {
             return;
         }
-        if (JsonTree.isEmpty(spec.path("policyTypes"))) {
-            JsonTree.list(spec, "policyTypes").add("Ingress");
-            if (!JsonTree.isEmpty(spec.path("egress"))) {
-                JsonTree.list(spec, "policyTypes").add("Egress");
+        if (JsonTreeAccessors.isEmpty(spec.path("policyTypes"))) {
+            JsonTreeAccessors.list(spec, "policyTypes").add("Ingress");
+            if (!JsonTreeAccessors.isEmpty(spec.path("egress"))) {
+                JsonTreeAccessors.list(spec, "policyTypes").add("Egress");
             }
         }
         for (String direction : List.of("ingress", "egress")) {
-            for (ObjectNode rule : JsonTree.objects(spec, direction)) {
-                for (ObjectNode port : JsonTree.objects(rule, "ports")) {
-                    JsonTree.defaultChoice(port, "protocol", "TCP");
+            for (ObjectNode rule : JsonTreeAccessors.objects(spec, direction)) {
+                for (ObjectNode port : JsonTreeAccessors.objects(rule, "ports")) {
+                    JsonTreeAccessors.defaultChoice(port, "protocol", "TCP");
                 }
             }
         }
@@ -64,12 +64,12 @@ final class NetworkPolicyStrategy extends ObjectStrategy {
 
     private static void peers(JsonNode spec, String direction, String field, FieldErrors errors) {
         int rules = 0;
-        for (ObjectNode rule : JsonTree.objects(spec, direction)) {
+        for (ObjectNode rule : JsonTreeAccessors.objects(spec, direction)) {
             FieldPath rulePath = SPEC.child(direction).index(rules++);
             ports(rule, rulePath.child("ports"), errors);
             FieldPath path = rulePath.child(field);
             int index = 0;
-            for (ObjectNode peer : JsonTree.objects(rule, field)) {
+            for (ObjectNode peer : JsonTreeAccessors.objects(rule, field)) {
                 FieldPath at = path.index(index++);
                 boolean block = peer.path("ipBlock").isObject();
                 if (peer.isEmpty()) {
@@ -87,7 +87,7 @@ final class NetworkPolicyStrategy extends ObjectStrategy {
 
     private static void ports(ObjectNode rule, FieldPath path, FieldErrors errors) {
         int index = 0;
-        for (ObjectNode port : JsonTree.objects(rule, "ports")) {
+        for (ObjectNode port : JsonTreeAccessors.objects(rule, "ports")) {
             FieldPath at = path.index(index++);
             ValueValidation.oneOf(port, "protocol", List.of("SCTP", "TCP", "UDP"), at, errors);
             JsonNode number = port.path("port");
@@ -105,7 +105,7 @@ final class NetworkPolicyStrategy extends ObjectStrategy {
                         at.child("endPort"), port.path("endPort"), "may not be specified when `port` is non-numeric");
             } else {
                 ValueValidation.port(port.path("endPort"), at.child("endPort"), errors);
-                if (JsonTree.number(port, "endPort", 0) < number.asLong(0)) {
+                if (JsonTreeAccessors.number(port, "endPort", 0) < number.asLong(0)) {
                     errors.invalid(
                             at.child("endPort"), port.path("endPort"), "must be greater than or equal to `port`");
                 }
@@ -114,7 +114,7 @@ final class NetworkPolicyStrategy extends ObjectStrategy {
     }
 
     private static void block(JsonNode block, FieldPath path, FieldErrors errors) {
-        String cidr = JsonTree.text(block, "cidr");
+        String cidr = JsonTreeAccessors.text(block, "cidr");
         if (cidr.isEmpty()) {
             errors.required(path.child("cidr"), "");
             return;

@@ -1,6 +1,6 @@
 package org.nakhoda.api.networking;
 
-import org.nakhoda.api.catalogue.Columns;
+import org.nakhoda.api.catalogue.ColumnFactories;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.schema.BuiltinSchemas;
 
@@ -16,12 +16,12 @@ public final class ServiceCidrKind {
                 .schema(BuiltinSchemas.of("io.k8s.api.networking.v1.ServiceCIDR"))
                 .strategy(new ServiceCidrStrategy())
                 .columns(
-                        Columns.NAME,
-                        Columns.text(
+                        ColumnFactories.NAME,
+                        ColumnFactories.text(
                                 "CIDRs",
                                 "The ranges",
-                                o -> Columns.joined(o.path("spec").path("cidrs"))),
-                        Columns.AGE)
+                                o -> ColumnFactories.joined(o.path("spec").path("cidrs"))),
+                        ColumnFactories.AGE)
                 .build();
     }
 }

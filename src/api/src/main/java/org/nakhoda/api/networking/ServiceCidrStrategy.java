@@ -1,7 +1,7 @@
 package org.nakhoda.api.networking;
 
 import java.util.List;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
 import org.nakhoda.api.validation.AddressValidation;
@@ -28,7 +28,7 @@ final class ServiceCidrStrategy extends ObjectStrategy {
     public void validate(ObjectNode range, FieldErrors errors) {
         super.validate(range, errors);
         JsonNode cidrs = range.path("spec").path("cidrs");
-        if (JsonTree.isEmpty(cidrs)) {
+        if (JsonTreeAccessors.isEmpty(cidrs)) {
             errors.required(CIDRS, "at least one CIDR required");
             return;
         }

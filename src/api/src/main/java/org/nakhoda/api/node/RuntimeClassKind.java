@@ -1,7 +1,7 @@
 package org.nakhoda.api.node;
 
-import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.ColumnFactories;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.schema.BuiltinSchemas;
 
@@ -18,12 +18,12 @@ public final class RuntimeClassKind {
                 .schema(BuiltinSchemas.of("io.k8s.api.node.v1.RuntimeClass"))
                 .strategy(new RuntimeClassStrategy())
                 .columns(
-                        Columns.NAME,
-                        Columns.text(
+                        ColumnFactories.NAME,
+                        ColumnFactories.text(
                                 "Handler",
                                 "The handler name in the container runtime",
-                                o -> JsonTree.text(o, "handler")),
-                        Columns.AGE)
+                                o -> JsonTreeAccessors.text(o, "handler")),
+                        ColumnFactories.AGE)
                 .build();
     }
 }

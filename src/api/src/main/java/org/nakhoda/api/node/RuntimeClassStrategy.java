@@ -1,11 +1,11 @@
 package org.nakhoda.api.node;
 
 import java.util.List;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
 import org.nakhoda.api.core.DeprecatedNodeLabels;
-import org.nakhoda.api.core.ResourceValidation;
+import org.nakhoda.api.core.ResourceRequirementsValidation;
 import org.nakhoda.api.core.TolerationValidation;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
@@ -26,14 +26,14 @@ final class RuntimeClassStrategy extends ObjectStrategy {
     @Override
     public void validate(ObjectNode runtimeClass, FieldErrors errors) {
         super.validate(runtimeClass, errors);
-        String handler = JsonTree.text(runtimeClass, "handler");
+        String handler = JsonTreeAccessors.text(runtimeClass, "handler");
         String fault = NameValidation.label(handler);
         if (handler.isEmpty()) {
             errors.required("handler", "");
         } else if (fault != null) {
             errors.invalid("handler", handler, fault);
         }
-        ResourceValidation.containerAmounts(
+        ResourceRequirementsValidation.containerAmounts(
                 runtimeClass.path("overhead").path("podFixed"),
                 FieldPath.of("overhead").child("podFixed"),
                 errors);

@@ -2,9 +2,9 @@ package org.nakhoda.api.patch;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.nakhoda.api.json.DecodedSize;
+import org.nakhoda.api.json.DecodedHeapEstimate;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.api.json.JsonExtent;
+import org.nakhoda.api.json.JsonDepthAndSize;
 import org.nakhoda.api.patch.PatchException.Fault;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -99,7 +99,7 @@ public final class JsonPatch implements Patch {
 
         Run(JsonNode root) {
             this.root = root;
-            this.deepest = JsonExtent.depth(root);
+            this.deepest = JsonDepthAndSize.depth(root);
         }
 
         JsonNode all() {
@@ -118,12 +118,12 @@ public final class JsonPatch implements Patch {
                 case "move" -> move(op);
                 case "copy" -> {
                     JsonNode value = existing(op, op.from());
-                    copied += JsonExtent.size(value);
+                    copied += JsonDepthAndSize.size(value);
                     if (copied > MAX_COPIED) {
                         throw op.fails(Fault.TOO_LARGE, "the patch copies more than " + MAX_COPIED + " characters");
                     }
-                    copiedHeap += DecodedSize.of(value);
-                    if (copiedHeap > DecodedSize.MAX_COPIED) {
+                    copiedHeap += DecodedHeapEstimate.of(value);
+                    if (copiedHeap > DecodedHeapEstimate.MAX_COPIED) {
                         throw op.fails(Fault.TOO_LARGE, "the patch copies too many values");
                     }
                     add(op, op.path(), value.deepCopy());
@@ -133,7 +133,7 @@ public final class JsonPatch implements Patch {
         }
 
         private void add(Operation op, PatchPointer path, JsonNode value) {
-            put(op, path, value, JsonExtent.depth(value));
+            put(op, path, value, JsonDepthAndSize.depth(value));
         }
 
         /** @param depth how deep the value is at most */
@@ -194,8 +194,8 @@ public final class JsonPatch implements Patch {
             if (++looks > MAX_LOOKS) {
                 throw op.fails(Fault.TOO_LARGE, "the patch moves too many values in a deeply nested document");
             }
-            int depth = JsonExtent.depth(value);
-            deepest = Math.max(JsonExtent.depth(root), op.path().length() + depth);
+            int depth = JsonDepthAndSize.depth(value);
+            deepest = Math.max(JsonDepthAndSize.depth(root), op.path().length() + depth);
             return depth;
         }
 

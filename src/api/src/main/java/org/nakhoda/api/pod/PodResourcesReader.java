@@ -3,8 +3,8 @@ package org.nakhoda.api.pod;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.nakhoda.api.catalogue.JsonTree;
-import org.nakhoda.api.pod.PodResources.InitContainer;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
+import org.nakhoda.api.pod.EffectivePodResources.InitContainer;
 import org.nakhoda.api.quantity.ResourceList;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -13,18 +13,18 @@ import tools.jackson.databind.node.ObjectNode;
 final class PodResourcesReader {
     private PodResourcesReader() {}
 
-    static PodResources resources(JsonNode spec, JsonNode status) {
+    static EffectivePodResources resources(JsonNode spec, JsonNode status) {
         List<ResizableRequirements> containers = new ArrayList<>();
-        for (ObjectNode container : JsonTree.objects(spec, "containers")) {
+        for (ObjectNode container : JsonTreeAccessors.objects(spec, "containers")) {
             containers.add(ofContainer(container, status.path("containerStatuses")));
         }
         List<InitContainer> initContainers = new ArrayList<>();
-        for (ObjectNode container : JsonTree.objects(spec, "initContainers")) {
+        for (ObjectNode container : JsonTreeAccessors.objects(spec, "initContainers")) {
             initContainers.add(new InitContainer(
-                    JsonTree.text(container, "restartPolicy").equals("Always"),
+                    JsonTreeAccessors.text(container, "restartPolicy").equals("Always"),
                     ofContainer(container, status.path("initContainerStatuses"))));
         }
-        return new PodResources(
+        return new EffectivePodResources(
                 containers,
                 initContainers,
                 spec.path("resources").isObject() ? Optional.of(resizable(spec, status)) : Optional.empty(),
@@ -33,9 +33,9 @@ final class PodResourcesReader {
     }
 
     private static ResizableRequirements ofContainer(ObjectNode container, JsonNode statuses) {
-        String name = JsonTree.text(container, "name");
+        String name = JsonTreeAccessors.text(container, "name");
         for (JsonNode status : statuses) {
-            if (JsonTree.text(status, "name").equals(name)) {
+            if (JsonTreeAccessors.text(status, "name").equals(name)) {
                 return resizable(container, status);
             }
         }
@@ -53,8 +53,8 @@ final class PodResourcesReader {
 
     private static boolean resizeRefused(JsonNode status) {
         for (JsonNode condition : status.path("conditions")) {
-            if (JsonTree.text(condition, "type").equals("PodResizePending")) {
-                return JsonTree.text(condition, "reason").equals("Infeasible");
+            if (JsonTreeAccessors.text(condition, "type").equals("PodResizePending")) {
+                return JsonTreeAccessors.text(condition, "reason").equals("Infeasible");
             }
         }
         return false;

@@ -1,7 +1,7 @@
 package org.nakhoda.api.policy;
 
-import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.ColumnFactories;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.schema.BuiltinSchemas;
 import tools.jackson.databind.node.ObjectNode;
@@ -19,22 +19,22 @@ public final class PodDisruptionBudgetKind {
                 .schema(BuiltinSchemas.of("io.k8s.api.policy.v1.PodDisruptionBudget"))
                 .strategy(new PodDisruptionBudgetStrategy())
                 .columns(
-                        Columns.NAME,
-                        Columns.text("Min Available", "How many must stay", o -> bound(o, "minAvailable")),
-                        Columns.text(
+                        ColumnFactories.NAME,
+                        ColumnFactories.text("Min Available", "How many must stay", o -> bound(o, "minAvailable")),
+                        ColumnFactories.text(
                                 "Max Unavailable",
                                 "Maximum number of unavailable pods",
                                 o -> bound(o, "maxUnavailable")),
-                        Columns.number(
+                        ColumnFactories.number(
                                 "Allowed Disruptions",
                                 "Number of pods that may be evicted now",
-                                o -> JsonTree.number(o.path("status"), "disruptionsAllowed", 0)),
-                        Columns.AGE)
+                                o -> JsonTreeAccessors.number(o.path("status"), "disruptionsAllowed", 0)),
+                        ColumnFactories.AGE)
                 .build();
     }
 
     private static String bound(ObjectNode budget, String field) {
-        String bound = JsonTree.scalar(budget.path("spec").path(field));
+        String bound = JsonTreeAccessors.scalar(budget.path("spec").path(field));
         return bound.isEmpty() ? "N/A" : bound;
     }
 }

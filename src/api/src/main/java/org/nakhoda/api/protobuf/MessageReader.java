@@ -123,13 +123,14 @@ final class MessageReader {
             case INT32 -> NODES.numberNode(in.int32());
             case INT64 -> number(in.int64());
             case DOUBLE -> number(in.float64());
-            case QUANTITY -> SpecialMessages.quantity(in.message());
-            case INT_OR_STRING -> SpecialMessages.intOrString(in.message());
-            case TIME -> SpecialMessages.time(in.message());
-            case MICRO_TIME -> SpecialMessages.microTime(in.message());
-            case JSON -> SpecialMessages.json(in.message(), depth);
-            case STRINGS -> SpecialMessages.strings(in.message());
-            case SCHEMA_OR_BOOL, SCHEMA_OR_ARRAY, SCHEMA_OR_STRINGS -> SchemaMessages.read(in.message(), field, depth);
+            case QUANTITY -> ScalarWrapperMessages.quantity(in.message());
+            case INT_OR_STRING -> ScalarWrapperMessages.intOrString(in.message());
+            case TIME -> ScalarWrapperMessages.time(in.message());
+            case MICRO_TIME -> ScalarWrapperMessages.microTime(in.message());
+            case JSON -> ScalarWrapperMessages.json(in.message(), depth);
+            case STRINGS -> ScalarWrapperMessages.strings(in.message());
+            case SCHEMA_OR_BOOL, SCHEMA_OR_ARRAY, SCHEMA_OR_STRINGS ->
+                JsonSchemaUnionMessages.read(in.message(), field, depth);
             case MESSAGE -> {
                 ObjectNode object = Json.object();
                 read(in.message(), field.message(), object, depth + 1);

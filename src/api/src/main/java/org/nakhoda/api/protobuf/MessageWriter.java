@@ -98,15 +98,15 @@ final class MessageWriter {
                 out.message(number, end);
             }
             case TIME -> {
-                SpecialMessages.writeTime(out, value.asString(""), false);
+                ScalarWrapperMessages.writeTime(out, value.asString(""), false);
                 out.message(number, end);
             }
             case MICRO_TIME -> {
-                SpecialMessages.writeTime(out, value.asString(""), true);
+                ScalarWrapperMessages.writeTime(out, value.asString(""), true);
                 out.message(number, end);
             }
             case JSON -> {
-                SpecialMessages.writeJson(out, value);
+                ScalarWrapperMessages.writeJson(out, value);
                 out.message(number, end);
             }
             case STRINGS -> {
@@ -116,7 +116,7 @@ final class MessageWriter {
                 out.message(number, end);
             }
             case SCHEMA_OR_BOOL, SCHEMA_OR_ARRAY, SCHEMA_OR_STRINGS -> {
-                SchemaMessages.write(out, field, value);
+                JsonSchemaUnionMessages.write(out, field, value);
                 out.message(number, end);
             }
             case MESSAGE -> {

@@ -10,9 +10,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.meta.GroupResource;
-import org.nakhoda.api.pod.PodResources;
+import org.nakhoda.api.pod.EffectivePodResources;
 import org.nakhoda.api.pod.QosClass;
 import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.api.quantity.ResourceList;
@@ -71,17 +71,17 @@ final class PodQuotaEvaluator implements QuotaEvaluator {
         if (ended(pod, now)) {
             return usage;
         }
-        PodResources resources = PodResources.of(pod);
+        EffectivePodResources resources = EffectivePodResources.of(pod);
         return usage.plus(compute(resources.requests(), resources.limits()));
     }
 
     private static boolean ended(JsonNode pod, Instant now) {
-        String phase = JsonTree.text(pod, "status", "phase");
+        String phase = JsonTreeAccessors.text(pod, "status", "phase");
         if (phase.equals("Succeeded") || phase.equals("Failed")) {
             return true;
         }
         JsonNode metadata = pod.path("metadata");
-        String deleted = JsonTree.text(metadata, "deletionTimestamp");
+        String deleted = JsonTreeAccessors.text(metadata, "deletionTimestamp");
         JsonNode grace = metadata.path("deletionGracePeriodSeconds");
         if (deleted.isEmpty() || !grace.isIntegralNumber()) {
             return false;
@@ -122,7 +122,7 @@ final class PodQuotaEvaluator implements QuotaEvaluator {
     }
 
     private static boolean terminating(JsonNode pod) {
-        return JsonTree.number(pod.path("spec"), "activeDeadlineSeconds", -1) >= 0;
+        return JsonTreeAccessors.number(pod.path("spec"), "activeDeadlineSeconds", -1) >= 0;
     }
 
     @Override
@@ -133,14 +133,14 @@ final class PodQuotaEvaluator implements QuotaEvaluator {
             case QuotaScope.NOT_TERMINATING -> !terminating(pod);
             case QuotaScope.BEST_EFFORT -> bestEffort(spec);
             case QuotaScope.NOT_BEST_EFFORT -> !bestEffort(spec);
-            case QuotaScope.PRIORITY_CLASS -> scope.selects(JsonTree.text(spec, "priorityClassName"));
+            case QuotaScope.PRIORITY_CLASS -> scope.selects(JsonTreeAccessors.text(spec, "priorityClassName"));
             case QuotaScope.CROSS_NAMESPACE_POD_AFFINITY -> crossesNamespaces(spec.path("affinity"));
             default -> false;
         };
     }
 
     private static boolean bestEffort(JsonNode spec) {
-        return PodResources.ofSpec(spec).qosClass() == QosClass.BEST_EFFORT;
+        return EffectivePodResources.ofSpec(spec).qosClass() == QosClass.BEST_EFFORT;
     }
 
     private static boolean crossesNamespaces(JsonNode affinity) {
@@ -168,12 +168,12 @@ final class PodQuotaEvaluator implements QuotaEvaluator {
     @Override
     public Optional<String> missing(Set<String> bounded, JsonNode pod) {
         JsonNode spec = pod.path("spec");
-        if (PodResources.ofSpec(spec).statedAsWhole()) {
+        if (EffectivePodResources.ofSpec(spec).statedAsWhole()) {
             return Optional.empty();
         }
         Map<String, Set<String>> missing = new TreeMap<>();
         for (String list : List.of("containers", "initContainers")) {
-            for (ObjectNode container : JsonTree.objects(spec, list)) {
+            for (ObjectNode container : JsonTreeAccessors.objects(spec, list)) {
                 JsonNode resources = container.path("resources");
                 ResourceList own =
                         compute(ResourceList.of(resources.path("requests")), ResourceList.of(resources.path("limits")));
@@ -181,7 +181,7 @@ final class PodQuotaEvaluator implements QuotaEvaluator {
                         .filter(DEMANDED::contains)
                         .filter(name -> !own.has(name))
                         .forEach(name -> missing.computeIfAbsent(name, n -> new TreeSet<>())
-                                .add(JsonTree.text(container, "name")));
+                                .add(JsonTreeAccessors.text(container, "name")));
             }
         }
         return missing.isEmpty()

@@ -3,7 +3,7 @@ package org.nakhoda.api.quota;
 import java.time.Instant;
 import java.util.Set;
 import java.util.TreeSet;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.api.quantity.ResourceList;
@@ -30,9 +30,9 @@ final class PvcQuotaEvaluator implements QuotaEvaluator {
         JsonNode spec = claim.path("spec");
         ResourceList requested = ResourceList.of(spec.path("resources").path("requests"))
                 .max(ResourceList.of(claim.path("status").path("allocatedResources")));
-        String storageClass = JsonTree.text(claim.path("metadata").path("annotations"), CLASS_ANNOTATION);
+        String storageClass = JsonTreeAccessors.text(claim.path("metadata").path("annotations"), CLASS_ANNOTATION);
         if (storageClass.isEmpty()) {
-            storageClass = JsonTree.text(spec, "storageClassName");
+            storageClass = JsonTreeAccessors.text(spec, "storageClassName");
         }
         ResourceList usage = ObjectCountEvaluator.one(COUNT, CLAIMS);
         if (!storageClass.isEmpty()) {
@@ -56,9 +56,9 @@ final class PvcQuotaEvaluator implements QuotaEvaluator {
         }
         JsonNode status = claim.path("status");
         Set<String> classes = new TreeSet<>();
-        classes.add(JsonTree.text(claim, "spec", "volumeAttributesClassName"));
-        classes.add(JsonTree.text(status, "currentVolumeAttributesClassName"));
-        classes.add(JsonTree.text(status.path("modifyVolumeStatus"), "targetVolumeAttributesClassName"));
+        classes.add(JsonTreeAccessors.text(claim, "spec", "volumeAttributesClassName"));
+        classes.add(JsonTreeAccessors.text(status, "currentVolumeAttributesClassName"));
+        classes.add(JsonTreeAccessors.text(status.path("modifyVolumeStatus"), "targetVolumeAttributesClassName"));
         classes.remove("");
         return classes.isEmpty() ? scope.selects("") : classes.stream().anyMatch(scope::selects);
     }

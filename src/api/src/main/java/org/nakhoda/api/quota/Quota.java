@@ -2,7 +2,7 @@ package org.nakhoda.api.quota;
 
 import java.time.Instant;
 import java.util.List;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.quantity.ResourceList;
 import tools.jackson.databind.JsonNode;
 
@@ -16,7 +16,7 @@ public record Quota(String name, ResourceList hard, ResourceList used, List<Quot
     public static Quota of(JsonNode quota) {
         JsonNode status = quota.path("status");
         return new Quota(
-                JsonTree.text(quota, "metadata", "name"),
+                JsonTreeAccessors.text(quota, "metadata", "name"),
                 ResourceList.of(status.path("hard")),
                 ResourceList.of(status.path("used")),
                 QuotaScope.listOf(quota.path("spec")));

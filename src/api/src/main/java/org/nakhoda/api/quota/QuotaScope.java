@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -33,7 +33,9 @@ public record QuotaScope(String name, String operator, Set<String> values) {
             Set<String> values = new TreeSet<>();
             expression.path("values").forEach(value -> values.add(value.asString("")));
             scopes.add(new QuotaScope(
-                    JsonTree.text(expression, "scopeName"), JsonTree.text(expression, "operator"), values));
+                    JsonTreeAccessors.text(expression, "scopeName"),
+                    JsonTreeAccessors.text(expression, "operator"),
+                    values));
         }
         return List.copyOf(scopes);
     }

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.api.quantity.ResourceList;
@@ -59,7 +59,7 @@ final class ResourceClaimQuotaEvaluator implements QuotaEvaluator {
             extended = extended.plus(ResourceList.of(
                     PodQuotaEvaluator.REQUESTS + PodQuotaEvaluator.OF_DEVICE_CLASS + deviceClass, usage.get(bound)));
             String named = related.get(CLASSES, "", deviceClass)
-                    .map(found -> JsonTree.text(found, "spec", "extendedResourceName"))
+                    .map(found -> JsonTreeAccessors.text(found, "spec", "extendedResourceName"))
                     .orElse("");
             if (!named.isEmpty()) {
                 extended = extended.plus(ResourceList.of(PodQuotaEvaluator.REQUESTS + named, usage.get(bound)));
@@ -73,51 +73,56 @@ final class ResourceClaimQuotaEvaluator implements QuotaEvaluator {
      * each pod: the one in the pod's status, or until then the first.
      */
     private Optional<JsonNode> podThatRequested(JsonNode claim) {
-        String namespace = JsonTree.text(claim, "metadata", "namespace");
-        String name = JsonTree.text(claim, "metadata", "name");
+        String namespace = JsonTreeAccessors.text(claim, "metadata", "namespace");
+        String name = JsonTreeAccessors.text(claim, "metadata", "name");
         return owningPod(claim).flatMap(owner -> related.get(
-                        PodQuotaEvaluator.RESOURCE, namespace, JsonTree.text(owner, "name"))
-                .filter(pod -> JsonTree.text(pod, "metadata", "uid").equals(JsonTree.text(owner, "uid")))
+                        PodQuotaEvaluator.RESOURCE, namespace, JsonTreeAccessors.text(owner, "name"))
+                .filter(pod ->
+                        JsonTreeAccessors.text(pod, "metadata", "uid").equals(JsonTreeAccessors.text(owner, "uid")))
                 .filter(pod -> {
-                    String inStatus =
-                            JsonTree.text(pod.path("status"), "extendedResourceClaimStatus", "resourceClaimName");
-                    return inStatus.isEmpty() ? isFirst(claim, JsonTree.text(owner, "uid")) : inStatus.equals(name);
+                    String inStatus = JsonTreeAccessors.text(
+                            pod.path("status"), "extendedResourceClaimStatus", "resourceClaimName");
+                    return inStatus.isEmpty()
+                            ? isFirst(claim, JsonTreeAccessors.text(owner, "uid"))
+                            : inStatus.equals(name);
                 }));
     }
 
     private static Optional<JsonNode> owningPod(JsonNode claim) {
         JsonNode metadata = claim.path("metadata");
-        if (!JsonTree.text(metadata, "annotations", FOR_EXTENDED_RESOURCES).equals("true")) {
+        if (!JsonTreeAccessors.text(metadata, "annotations", FOR_EXTENDED_RESOURCES)
+                .equals("true")) {
             return Optional.empty();
         }
         return metadata.path("ownerReferences")
                 .valueStream()
-                .filter(owner -> JsonTree.flag(owner, "controller")
-                        && JsonTree.text(owner, "apiVersion").equals("v1")
-                        && JsonTree.text(owner, "kind").equals("Pod"))
+                .filter(owner -> JsonTreeAccessors.flag(owner, "controller")
+                        && JsonTreeAccessors.text(owner, "apiVersion").equals("v1")
+                        && JsonTreeAccessors.text(owner, "kind").equals("Pod"))
                 .findFirst();
     }
 
     /** A claim that is not stored yet comes after all others, even within one second. */
     private boolean isFirst(JsonNode claim, String podUid) {
-        List<JsonNode> stored = related.list(RESOURCE, JsonTree.text(claim, "metadata", "namespace"));
+        List<JsonNode> stored = related.list(RESOURCE, JsonTreeAccessors.text(claim, "metadata", "namespace"));
         return stored.stream()
                 .filter(other -> owningPod(other)
-                        .filter(owner -> JsonTree.text(owner, "uid").equals(podUid))
+                        .filter(owner -> JsonTreeAccessors.text(owner, "uid").equals(podUid))
                         .isPresent())
                 .map(other -> other.path("metadata"))
-                .min(Comparator.comparing((JsonNode other) -> JsonTree.text(other, "creationTimestamp"))
-                        .thenComparing(other -> JsonTree.text(other, "name")))
-                .map(first -> JsonTree.text(first, "name").equals(JsonTree.text(claim, "metadata", "name")))
+                .min(Comparator.comparing((JsonNode other) -> JsonTreeAccessors.text(other, "creationTimestamp"))
+                        .thenComparing(other -> JsonTreeAccessors.text(other, "name")))
+                .map(first ->
+                        JsonTreeAccessors.text(first, "name").equals(JsonTreeAccessors.text(claim, "metadata", "name")))
                 .orElse(true);
     }
 
     private static ResourceList devices(JsonNode request) {
-        String name = JsonTree.text(request, "deviceClassName");
+        String name = JsonTreeAccessors.text(request, "deviceClassName");
         if (name.isEmpty()) {
             return ResourceList.EMPTY;
         }
-        boolean all = JsonTree.text(request, "allocationMode").equals("All");
-        return ResourceList.of(name + DEVICES, Quantity.of(all ? MOST : JsonTree.number(request, "count", 1)));
+        boolean all = JsonTreeAccessors.text(request, "allocationMode").equals("All");
+        return ResourceList.of(name + DEVICES, Quantity.of(all ? MOST : JsonTreeAccessors.number(request, "count", 1)));
     }
 }

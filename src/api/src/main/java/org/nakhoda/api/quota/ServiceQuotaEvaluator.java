@@ -2,7 +2,7 @@ package org.nakhoda.api.quota;
 
 import java.time.Instant;
 import java.util.Set;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.api.quantity.ResourceList;
@@ -26,7 +26,7 @@ final class ServiceQuotaEvaluator implements QuotaEvaluator {
     @Override
     public ResourceList usage(JsonNode service, Instant now) {
         JsonNode spec = service.path("spec");
-        String type = JsonTree.text(spec, "type");
+        String type = JsonTreeAccessors.text(spec, "type");
         ResourceList usage = ObjectCountEvaluator.one(COUNT, SERVICES);
         int ports = nodePorts(spec, type);
         boolean balanced = type.equals("LoadBalancer");

@@ -1,7 +1,7 @@
 package org.nakhoda.api.rbac;
 
 import java.util.List;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
 import org.nakhoda.api.validation.FieldErrors;
@@ -28,12 +28,12 @@ final class BindingStrategy extends ObjectStrategy {
     @Override
     public void setDefaults(ObjectNode binding) {
         if (binding.get("roleRef") instanceof ObjectNode role) {
-            JsonTree.defaultText(role, "apiGroup", RBAC);
+            JsonTreeAccessors.defaultText(role, "apiGroup", RBAC);
         }
-        for (ObjectNode subject : JsonTree.objects(binding, "subjects")) {
-            String kind = JsonTree.text(subject, "kind");
+        for (ObjectNode subject : JsonTreeAccessors.objects(binding, "subjects")) {
+            String kind = JsonTreeAccessors.text(subject, "kind");
             if (kind.equals("User") || kind.equals("Group")) {
-                JsonTree.defaultText(subject, "apiGroup", RBAC);
+                JsonTreeAccessors.defaultText(subject, "apiGroup", RBAC);
             }
         }
     }
@@ -42,26 +42,26 @@ final class BindingStrategy extends ObjectStrategy {
     public void validate(ObjectNode binding, FieldErrors errors) {
         super.validate(binding, errors);
         JsonNode role = binding.path("roleRef");
-        if (!JsonTree.text(role, "apiGroup").equals(RBAC)) {
+        if (!JsonTreeAccessors.text(role, "apiGroup").equals(RBAC)) {
             errors.notSupported(ROLE_REF.child("apiGroup"), role.path("apiGroup"), List.of(RBAC));
         }
-        if (!roleKinds.contains(JsonTree.text(role, "kind"))) {
+        if (!roleKinds.contains(JsonTreeAccessors.text(role, "kind"))) {
             errors.notSupported(ROLE_REF.child("kind"), role.path("kind"), roleKinds);
         }
         if (ValueValidation.required(role, "name", ROLE_REF, errors)) {
-            String fault = NameValidation.pathSegment(JsonTree.text(role, "name"));
+            String fault = NameValidation.pathSegment(JsonTreeAccessors.text(role, "name"));
             if (fault != null) {
                 errors.invalid(ROLE_REF.child("name"), role.path("name"), fault);
             }
         }
         int index = 0;
-        for (ObjectNode subject : JsonTree.objects(binding, "subjects")) {
+        for (ObjectNode subject : JsonTreeAccessors.objects(binding, "subjects")) {
             FieldPath at = FieldPath.of("subjects").index(index++);
             ValueValidation.required(subject, "name", at, errors);
-            switch (JsonTree.text(subject, "kind")) {
+            switch (JsonTreeAccessors.text(subject, "kind")) {
                 case "ServiceAccount" -> account(subject, at, errors);
                 case "User", "Group" -> {
-                    if (!JsonTree.text(subject, "apiGroup").equals(RBAC)) {
+                    if (!JsonTreeAccessors.text(subject, "apiGroup").equals(RBAC)) {
                         errors.notSupported(at.child("apiGroup"), subject.path("apiGroup"), List.of(RBAC));
                     }
                 }
@@ -82,12 +82,12 @@ final class BindingStrategy extends ObjectStrategy {
 
     /** Whose namespace is left out is an account of the binding's own, if that has one. */
     private void account(ObjectNode subject, FieldPath path, FieldErrors errors) {
-        String name = JsonTree.text(subject, "name");
+        String name = JsonTreeAccessors.text(subject, "name");
         String fault = name.isEmpty() ? null : NameValidation.subdomain(name);
         if (fault != null) {
             errors.invalid(path.child("name"), name, fault);
         }
-        if (!JsonTree.text(subject, "apiGroup").isEmpty()) {
+        if (!JsonTreeAccessors.text(subject, "apiGroup").isEmpty()) {
             errors.notSupported(path.child("apiGroup"), subject.path("apiGroup"), List.of(""));
         }
         if (scope == Scope.CLUSTER) {

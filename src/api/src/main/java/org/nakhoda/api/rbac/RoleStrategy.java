@@ -1,6 +1,6 @@
 package org.nakhoda.api.rbac;
 
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
 import org.nakhoda.api.core.SelectorValidation;
@@ -21,7 +21,7 @@ final class RoleStrategy extends ObjectStrategy {
 
     @Override
     public void setDefaults(ObjectNode role) {
-        if (JsonTree.absent(role, "rules")) {
+        if (JsonTreeAccessors.absent(role, "rules")) {
             role.putArray("rules");
         }
     }
@@ -32,11 +32,11 @@ final class RoleStrategy extends ObjectStrategy {
         JsonNode aggregation = role.path("aggregationRule");
         if (aggregation.isObject()) {
             FieldPath path = FieldPath.of("aggregationRule").child("clusterRoleSelectors");
-            if (JsonTree.isEmpty(aggregation.path("clusterRoleSelectors"))) {
+            if (JsonTreeAccessors.isEmpty(aggregation.path("clusterRoleSelectors"))) {
                 errors.required(path, "at least one clusterRoleSelector required if aggregationRule is non-nil");
             }
             int position = 0;
-            for (ObjectNode selector : JsonTree.objects(aggregation, "clusterRoleSelectors")) {
+            for (ObjectNode selector : JsonTreeAccessors.objects(aggregation, "clusterRoleSelectors")) {
                 FieldErrors faults = new FieldErrors();
                 SelectorValidation.selector(selector, path.index(position), faults);
                 if (!faults.isEmpty()) {
@@ -47,16 +47,17 @@ final class RoleStrategy extends ObjectStrategy {
             }
         }
         int index = 0;
-        for (ObjectNode rule : JsonTree.objects(role, "rules")) {
+        for (ObjectNode rule : JsonTreeAccessors.objects(role, "rules")) {
             FieldPath at = FieldPath.of("rules").index(index++);
             atLeastOne(rule, "verbs", "verbs must contain at least one value", at, errors);
             JsonNode urls = rule.path("nonResourceURLs");
-            if (!JsonTree.isEmpty(urls)) {
+            if (!JsonTreeAccessors.isEmpty(urls)) {
                 if (namespaced) {
                     errors.invalid(
                             at.child("nonResourceURLs"), urls, "namespaced rules cannot apply to non-resource URLs");
                 }
-                if (!JsonTree.isEmpty(rule.path("apiGroups")) || !JsonTree.isEmpty(rule.path("resources"))) {
+                if (!JsonTreeAccessors.isEmpty(rule.path("apiGroups"))
+                        || !JsonTreeAccessors.isEmpty(rule.path("resources"))) {
                     errors.invalid(
                             at.child("nonResourceURLs"),
                             urls,
@@ -70,7 +71,7 @@ final class RoleStrategy extends ObjectStrategy {
     }
 
     private static void atLeastOne(ObjectNode rule, String list, String detail, FieldPath path, FieldErrors errors) {
-        if (JsonTree.isEmpty(rule.path(list))) {
+        if (JsonTreeAccessors.isEmpty(rule.path(list))) {
             errors.required(path.child(list), detail);
         }
     }

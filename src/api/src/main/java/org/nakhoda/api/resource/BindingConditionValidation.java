@@ -2,7 +2,7 @@ package org.nakhoda.api.resource;
 
 import java.util.HashSet;
 import java.util.Set;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
 import tools.jackson.databind.JsonNode;
@@ -25,7 +25,7 @@ final class BindingConditionValidation {
 
     private static Set<String> keys(JsonNode conditions, Set<String> others, FieldPath path, FieldErrors errors) {
         Set<String> seen = new HashSet<>();
-        if (!DraLimits.holds(conditions, MOST, path, errors) || JsonTree.isEmpty(conditions)) {
+        if (!DraLimits.holds(conditions, MOST, path, errors) || JsonTreeAccessors.isEmpty(conditions)) {
             return seen;
         }
         int index = 0;

@@ -4,7 +4,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.core.AffinityValidation;
 import org.nakhoda.api.net.IpPrefix;
 import org.nakhoda.api.storage.DriverNames;
@@ -45,36 +45,37 @@ final class ClaimStatusValidation {
         if (deallocated.isEmpty() || !claim.path("status").path("devices").isArray()) {
             return;
         }
-        ArrayNode devices = JsonTree.list(JsonTree.child(claim, "status"), "devices");
+        ArrayNode devices = JsonTreeAccessors.list(JsonTreeAccessors.child(claim, "status"), "devices");
         devices.removeIf(device -> deallocated.contains(key((ObjectNode) device)));
         if (devices.isEmpty()) {
-            JsonTree.child(claim, "status").remove("devices");
+            JsonTreeAccessors.child(claim, "status").remove("devices");
         }
     }
 
     private static Set<String> allocated(JsonNode status) {
         Set<String> keys = new HashSet<>();
-        JsonTree.objects(status.path("allocation").path("devices"), "results").forEach(result -> keys.add(key(result)));
+        JsonTreeAccessors.objects(status.path("allocation").path("devices"), "results")
+                .forEach(result -> keys.add(key(result)));
         return keys;
     }
 
     private static void consumers(JsonNode status, FieldErrors errors) {
         JsonNode consumers = status.path("reservedFor");
         FieldPath path = STATUS.child("reservedFor");
-        if (!JsonTree.isEmpty(consumers) && !status.path("allocation").isObject()) {
+        if (!JsonTreeAccessors.isEmpty(consumers) && !status.path("allocation").isObject()) {
             errors.forbidden(path, "may not be specified when `allocated` is not set");
         }
         if (!DraLimits.holds(consumers, MOST_CONSUMERS, path, errors)) {
             return;
         }
         int index = 0;
-        for (ObjectNode consumer : JsonTree.objects(consumers)) {
+        for (ObjectNode consumer : JsonTreeAccessors.objects(consumers)) {
             FieldPath at = path.index(index++);
             for (String field : List.of("resource", "name", "uid")) {
                 ValueValidation.required(consumer, field, at, errors);
             }
         }
-        DraLimits.unique(consumers, consumer -> JsonTree.text(consumer, "uid"), path, errors);
+        DraLimits.unique(consumers, consumer -> JsonTreeAccessors.text(consumer, "uid"), path, errors);
     }
 
     private static void allocation(JsonNode allocation, Set<String> requests, FieldErrors errors) {
@@ -82,10 +83,10 @@ final class ClaimStatusValidation {
         FieldPath results = path.child("devices", "results");
         if (DraLimits.holds(allocation.path("devices").path("results"), MOST_RESULTS, results, errors)) {
             int index = 0;
-            for (ObjectNode result : JsonTree.objects(allocation.path("devices"), "results")) {
+            for (ObjectNode result : JsonTreeAccessors.objects(allocation.path("devices"), "results")) {
                 FieldPath at = results.index(index++);
                 DeviceClaimValidation.reference(
-                        JsonTree.text(result, "request"), requests, at.child("request"), errors);
+                        JsonTreeAccessors.text(result, "request"), requests, at.child("request"), errors);
                 identity(result, at, errors);
                 BindingConditionValidation.validate(result, at, errors);
             }
@@ -98,7 +99,7 @@ final class ClaimStatusValidation {
                 path.child("devices", "config"),
                 errors);
         int index = 0;
-        for (ObjectNode config : JsonTree.objects(allocation.path("devices"), "config")) {
+        for (ObjectNode config : JsonTreeAccessors.objects(allocation.path("devices"), "config")) {
             FieldPath at = path.child("devices", "config").index(index++);
             if (ValueValidation.required(config, "source", at, errors)) {
                 ValueValidation.oneOf(config, "source", List.of("FromClaim", "FromClass"), at, errors);
@@ -114,7 +115,7 @@ final class ClaimStatusValidation {
         DeviceNames.pool(device, "pool", path, errors);
         DeviceNames.label(device, "device", path, errors);
         if (device.has("shareID")
-                && !UID.matcher(JsonTree.text(device, "shareID")).matches()) {
+                && !UID.matcher(JsonTreeAccessors.text(device, "shareID")).matches()) {
             errors.invalid(path.child("shareID"), device.path("shareID"), "must be a UUID in lower case");
         }
     }
@@ -133,7 +134,7 @@ final class ClaimStatusValidation {
         Set<String> allocated = allocated(status);
         FieldPath path = STATUS.child("devices");
         int index = 0;
-        for (ObjectNode device : JsonTree.objects(status, "devices")) {
+        for (ObjectNode device : JsonTreeAccessors.objects(status, "devices")) {
             FieldPath at = path.index(index++);
             identity(device, at, errors);
             if (!allocated.contains(key(device))) {
@@ -162,9 +163,9 @@ final class ClaimStatusValidation {
     private static String key(ObjectNode device) {
         return String.join(
                 "/",
-                JsonTree.text(device, "driver"),
-                JsonTree.text(device, "pool"),
-                JsonTree.text(device, "device"),
-                JsonTree.text(device, "shareID"));
+                JsonTreeAccessors.text(device, "driver"),
+                JsonTreeAccessors.text(device, "pool"),
+                JsonTreeAccessors.text(device, "device"),
+                JsonTreeAccessors.text(device, "shareID"));
     }
 }

@@ -2,7 +2,7 @@ package org.nakhoda.api.resource;
 
 import java.util.HashSet;
 import java.util.Set;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.storage.DriverNames;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
@@ -34,11 +34,11 @@ final class DeviceClaimValidation {
     /** What may be referred to: requests, and each alternative as {@code request/alternative}. */
     static Set<String> requestNames(JsonNode claimSpec) {
         Set<String> names = new HashSet<>();
-        for (ObjectNode request : JsonTree.objects(claimSpec.path("devices"), "requests")) {
-            String name = JsonTree.text(request, "name");
+        for (ObjectNode request : JsonTreeAccessors.objects(claimSpec.path("devices"), "requests")) {
+            String name = JsonTreeAccessors.text(request, "name");
             names.add(name);
-            JsonTree.objects(request, "firstAvailable")
-                    .forEach(alternative -> names.add(name + "/" + JsonTree.text(alternative, "name")));
+            JsonTreeAccessors.objects(request, "firstAvailable")
+                    .forEach(alternative -> names.add(name + "/" + JsonTreeAccessors.text(alternative, "name")));
         }
         return names;
     }
@@ -48,7 +48,7 @@ final class DeviceClaimValidation {
             return;
         }
         int index = 0;
-        for (ObjectNode constraint : JsonTree.objects(constraints)) {
+        for (ObjectNode constraint : JsonTreeAccessors.objects(constraints)) {
             FieldPath at = path.index(index++);
             references(constraint.path("requests"), names, at.child("requests"), errors);
             if (constraint.has("matchAttribute")) {
@@ -72,7 +72,7 @@ final class DeviceClaimValidation {
             return;
         }
         int index = 0;
-        for (ObjectNode config : JsonTree.objects(configurations)) {
+        for (ObjectNode config : JsonTreeAccessors.objects(configurations)) {
             FieldPath at = path.index(index++);
             if (names != null) {
                 references(config.path("requests"), names, at.child("requests"), errors);

@@ -1,6 +1,6 @@
 package org.nakhoda.api.resource;
 
-import org.nakhoda.api.catalogue.Columns;
+import org.nakhoda.api.catalogue.ColumnFactories;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.schema.BuiltinSchemas;
 
@@ -14,7 +14,7 @@ public final class DeviceClassKind {
                 .clusterScoped()
                 .schema(BuiltinSchemas.of("io.k8s.api.resource.v1.DeviceClass"))
                 .strategy(new DeviceClassStrategy())
-                .columns(Columns.NAME, Columns.AGE)
+                .columns(ColumnFactories.NAME, ColumnFactories.AGE)
                 .build();
     }
 }

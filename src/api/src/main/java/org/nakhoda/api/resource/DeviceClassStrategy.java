@@ -1,6 +1,6 @@
 package org.nakhoda.api.resource;
 
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
 import org.nakhoda.api.validation.FieldErrors;
@@ -24,7 +24,7 @@ final class DeviceClassStrategy extends ObjectStrategy {
         DeviceRequestValidation.selectors(spec.path("selectors"), SPEC.child("selectors"), errors);
         DeviceClaimValidation.configurations(
                 spec.path("config"), DeviceClaimValidation.MOST_CONFIGURATIONS, null, SPEC.child("config"), errors);
-        if (spec.has("extendedResourceName") && !isExtended(JsonTree.text(spec, "extendedResourceName"))) {
+        if (spec.has("extendedResourceName") && !isExtended(JsonTreeAccessors.text(spec, "extendedResourceName"))) {
             errors.invalid(
                     SPEC.child("extendedResourceName"),
                     spec.path("extendedResourceName"),

@@ -1,7 +1,7 @@
 package org.nakhoda.api.resource;
 
 import java.util.regex.Pattern;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.storage.DriverNames;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
@@ -18,7 +18,7 @@ final class DeviceNames {
 
     /** A field that has a label. */
     static void label(JsonNode parent, String field, FieldPath path, FieldErrors errors) {
-        label(JsonTree.text(parent, field), path.child(field), errors);
+        label(JsonTreeAccessors.text(parent, field), path.child(field), errors);
     }
 
     static void label(String name, FieldPath path, FieldErrors errors) {
@@ -49,7 +49,7 @@ final class DeviceNames {
 
     /** The same where a driver has to be named. */
     static void fullyQualified(JsonNode parent, String field, FieldPath path, FieldErrors errors) {
-        String name = JsonTree.text(parent, field);
+        String name = JsonTreeAccessors.text(parent, field);
         qualified(name, path.child(field), errors);
         if (name.indexOf('/') < 0) {
             errors.invalid(path.child(field), name, "must name a driver before a slash, such as example.com/" + name);
@@ -60,7 +60,7 @@ final class DeviceNames {
         if (!ValueValidation.required(parent, field, path, errors)) {
             return;
         }
-        String pool = JsonTree.text(parent, field);
+        String pool = JsonTreeAccessors.text(parent, field);
         if (pool.length() > NameValidation.SUBDOMAIN_LENGTH) {
             errors.tooLong(path.child(field), NameValidation.SUBDOMAIN_LENGTH);
         }

@@ -1,7 +1,7 @@
 package org.nakhoda.api.resource;
 
 import java.util.List;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
 import org.nakhoda.api.validation.NameValidation;
@@ -19,23 +19,23 @@ final class DeviceRequestValidation {
     private DeviceRequestValidation() {}
 
     static void setDefaults(JsonNode requests) {
-        for (ObjectNode request : JsonTree.objects(requests)) {
+        for (ObjectNode request : JsonTreeAccessors.objects(requests)) {
             if (request.get("exactly") instanceof ObjectNode exactly) {
                 requestDefaults(exactly);
             }
-            for (ObjectNode alternative : JsonTree.objects(request, "firstAvailable")) {
+            for (ObjectNode alternative : JsonTreeAccessors.objects(request, "firstAvailable")) {
                 requestDefaults(alternative);
             }
         }
     }
 
     private static void requestDefaults(ObjectNode request) {
-        JsonTree.defaultText(request, "allocationMode", "ExactCount");
-        if (JsonTree.text(request, "allocationMode").equals("ExactCount")) {
-            JsonTree.defaultNonZero(request, "count", 1);
+        JsonTreeAccessors.defaultText(request, "allocationMode", "ExactCount");
+        if (JsonTreeAccessors.text(request, "allocationMode").equals("ExactCount")) {
+            JsonTreeAccessors.defaultNonZero(request, "count", 1);
         }
-        for (ObjectNode toleration : JsonTree.objects(request, "tolerations")) {
-            JsonTree.defaultText(toleration, "operator", "Equal");
+        for (ObjectNode toleration : JsonTreeAccessors.objects(request, "tolerations")) {
+            JsonTreeAccessors.defaultText(toleration, "operator", "Equal");
         }
     }
 
@@ -44,17 +44,17 @@ final class DeviceRequestValidation {
             return;
         }
         int index = 0;
-        for (ObjectNode request : JsonTree.objects(requests)) {
+        for (ObjectNode request : JsonTreeAccessors.objects(requests)) {
             FieldPath at = path.index(index++);
             DeviceNames.label(request, "name", at, errors);
             request(request, at, errors);
         }
-        DraLimits.unique(requests, request -> JsonTree.text(request, "name"), path, errors);
+        DraLimits.unique(requests, request -> JsonTreeAccessors.text(request, "name"), path, errors);
     }
 
     private static void request(ObjectNode request, FieldPath path, FieldErrors errors) {
         JsonNode alternatives = request.path("firstAvailable");
-        boolean several = !JsonTree.isEmpty(alternatives);
+        boolean several = !JsonTreeAccessors.isEmpty(alternatives);
         boolean exactly = request.path("exactly").isObject();
         String rule = "exactly one of `exactly` or `firstAvailable` is required";
         if (several && exactly) {
@@ -65,18 +65,19 @@ final class DeviceRequestValidation {
             errors.required(path, rule);
         } else if (DraLimits.holds(alternatives, MOST_ALTERNATIVES, path.child("firstAvailable"), errors)) {
             int index = 0;
-            for (ObjectNode alternative : JsonTree.objects(alternatives)) {
+            for (ObjectNode alternative : JsonTreeAccessors.objects(alternatives)) {
                 FieldPath at = path.child("firstAvailable").index(index++);
                 DeviceNames.label(alternative, "name", at, errors);
                 devices(alternative, at, errors);
             }
-            DraLimits.unique(alternatives, one -> JsonTree.text(one, "name"), path.child("firstAvailable"), errors);
+            DraLimits.unique(
+                    alternatives, one -> JsonTreeAccessors.text(one, "name"), path.child("firstAvailable"), errors);
         }
     }
 
     private static void devices(JsonNode request, FieldPath path, FieldErrors errors) {
         if (ValueValidation.required(request, "deviceClassName", path, errors)) {
-            String fault = NameValidation.subdomain(JsonTree.text(request, "deviceClassName"));
+            String fault = NameValidation.subdomain(JsonTreeAccessors.text(request, "deviceClassName"));
             if (fault != null) {
                 errors.invalid(path.child("deviceClassName"), request.path("deviceClassName"), fault);
             }
@@ -87,8 +88,8 @@ final class DeviceRequestValidation {
     }
 
     private static void count(JsonNode request, FieldPath path, FieldErrors errors) {
-        long count = JsonTree.number(request, "count", 0);
-        switch (JsonTree.text(request, "allocationMode")) {
+        long count = JsonTreeAccessors.number(request, "count", 0);
+        switch (JsonTreeAccessors.text(request, "allocationMode")) {
             case "All" -> {
                 if (count != 0) {
                     errors.invalid(
@@ -114,11 +115,11 @@ final class DeviceRequestValidation {
             return;
         }
         int index = 0;
-        for (ObjectNode selector : JsonTree.objects(selectors)) {
+        for (ObjectNode selector : JsonTreeAccessors.objects(selectors)) {
             FieldPath at = path.index(index++).child("cel");
             if (!selector.path("cel").isObject()) {
                 errors.required(at, "");
-            } else if (JsonTree.text(selector, "cel", "expression").length() > MOST_EXPRESSION_BYTES) {
+            } else if (JsonTreeAccessors.text(selector, "cel", "expression").length() > MOST_EXPRESSION_BYTES) {
                 errors.tooLong(at.child("expression"), MOST_EXPRESSION_BYTES);
             }
         }

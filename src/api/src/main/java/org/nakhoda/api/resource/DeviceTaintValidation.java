@@ -1,7 +1,7 @@
 package org.nakhoda.api.resource;
 
 import java.util.List;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
 import org.nakhoda.api.validation.NameValidation;
@@ -21,9 +21,9 @@ final class DeviceTaintValidation {
             return;
         }
         int index = 0;
-        for (ObjectNode taint : JsonTree.objects(taints)) {
+        for (ObjectNode taint : JsonTreeAccessors.objects(taints)) {
             FieldPath at = path.index(index++);
-            DeviceNames.key(JsonTree.text(taint, "key"), at.child("key"), errors);
+            DeviceNames.key(JsonTreeAccessors.text(taint, "key"), at.child("key"), errors);
             value(taint, at, errors);
             if (ValueValidation.required(taint, "effect", at, errors)) {
                 ValueValidation.oneOf(taint, "effect", EFFECTS, at, errors);
@@ -36,14 +36,14 @@ final class DeviceTaintValidation {
             return;
         }
         int index = 0;
-        for (ObjectNode toleration : JsonTree.objects(tolerations)) {
+        for (ObjectNode toleration : JsonTreeAccessors.objects(tolerations)) {
             FieldPath at = path.index(index++);
-            String key = JsonTree.text(toleration, "key");
+            String key = JsonTreeAccessors.text(toleration, "key");
             if (!key.isEmpty()) {
                 DeviceNames.key(key, at.child("key"), errors);
             }
-            String value = JsonTree.text(toleration, "value");
-            switch (JsonTree.text(toleration, "operator")) {
+            String value = JsonTreeAccessors.text(toleration, "value");
+            switch (JsonTreeAccessors.text(toleration, "operator")) {
                 case "Exists" -> {
                     if (!value.isEmpty()) {
                         errors.invalid(at.child("value"), value, "must be empty for operator `Exists`");
@@ -53,14 +53,14 @@ final class DeviceTaintValidation {
                 default ->
                     errors.notSupported(at.child("operator"), toleration.path("operator"), List.of("Equal", "Exists"));
             }
-            if (!JsonTree.text(toleration, "effect").isEmpty()) {
+            if (!JsonTreeAccessors.text(toleration, "effect").isEmpty()) {
                 ValueValidation.oneOf(toleration, "effect", EFFECTS, at, errors);
             }
         }
     }
 
     private static void value(JsonNode parent, FieldPath path, FieldErrors errors) {
-        String value = JsonTree.text(parent, "value");
+        String value = JsonTreeAccessors.text(parent, "value");
         String fault = NameValidation.labelValue(value);
         if (fault != null) {
             errors.invalid(path.child("value"), value, fault);

@@ -3,7 +3,7 @@ package org.nakhoda.api.resource;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.core.AffinityValidation;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
@@ -60,7 +60,7 @@ final class DeviceValidation {
         if (values > MOST_VALUES) {
             errors.invalid(path, values + " items", "may have at most " + MOST_VALUES + " attribute values in total");
         }
-        boolean shared = JsonTree.flag(device, "allowMultipleAllocations");
+        boolean shared = JsonTreeAccessors.flag(device, "allowMultipleAllocations");
         for (Map.Entry<String, JsonNode> one : capacity.properties()) {
             DeviceNames.qualified(one.getKey(), path.child("capacity"), errors);
             if (!shared && one.getValue().path("requestPolicy").isObject()) {
@@ -87,7 +87,7 @@ final class DeviceValidation {
         for (String type : LISTS) {
             if (attribute.has(type)) {
                 types++;
-                if (JsonTree.isEmpty(attribute.path(type))) {
+                if (JsonTreeAccessors.isEmpty(attribute.path(type))) {
                     errors.invalid(path.child(type), attribute.path(type), "must not be empty if specified");
                 }
                 int index = 0;
@@ -120,20 +120,20 @@ final class DeviceValidation {
             return;
         }
         int index = 0;
-        for (ObjectNode set : JsonTree.objects(consumed)) {
+        for (ObjectNode set : JsonTreeAccessors.objects(consumed)) {
             FieldPath at = path.index(index++);
             if (ValueValidation.required(set, "counterSet", at, errors)) {
                 DeviceNames.label(set, "counterSet", at, errors);
             }
             counterMap(set, at, errors);
         }
-        DraLimits.unique(consumed, set -> JsonTree.text(set, "counterSet"), path, errors);
+        DraLimits.unique(consumed, set -> JsonTreeAccessors.text(set, "counterSet"), path, errors);
     }
 
     /** The counters of a set, or what a device takes of them. */
     static void counterMap(ObjectNode set, FieldPath path, FieldErrors errors) {
         JsonNode counters = set.path("counters");
-        if (JsonTree.isEmpty(counters)) {
+        if (JsonTreeAccessors.isEmpty(counters)) {
             errors.required(path.child("counters"), "");
         } else if (DraLimits.holds(counters, MOST_COUNTERS, path.child("counters"), errors)) {
             counters.propertyNames().forEach(name -> DeviceNames.label(name, path.child("counters"), errors));
@@ -158,7 +158,7 @@ final class DeviceValidation {
         if (device.has("nodeSelector")) {
             AffinityValidation.nodeSelector(device.path("nodeSelector"), path.child("nodeSelector"), errors);
         }
-        if (device.has("allNodes") && !JsonTree.flag(device, "allNodes")) {
+        if (device.has("allNodes") && !JsonTreeAccessors.flag(device, "allNodes")) {
             errors.invalid(path.child("allNodes"), device.path("allNodes"), "must be either unset or set to true");
         }
         String rule = "exactly one of `nodeName`, `nodeSelector` and `allNodes` is required, because the slice"

@@ -3,7 +3,7 @@ package org.nakhoda.api.resource;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Function;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
 import tools.jackson.databind.JsonNode;
@@ -26,7 +26,7 @@ final class DraLimits {
     static void unique(JsonNode list, Function<ObjectNode, String> key, FieldPath path, FieldErrors errors) {
         Set<String> seen = new HashSet<>();
         int index = 0;
-        for (ObjectNode element : JsonTree.objects(list)) {
+        for (ObjectNode element : JsonTreeAccessors.objects(list)) {
             if (!seen.add(key.apply(element))) {
                 errors.duplicate(path.index(index), element.stringNode(key.apply(element)));
             }

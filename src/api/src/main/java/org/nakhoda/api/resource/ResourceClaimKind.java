@@ -1,8 +1,8 @@
 package org.nakhoda.api.resource;
 
 import java.util.StringJoiner;
-import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.ColumnFactories;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.schema.BuiltinSchemas;
 import tools.jackson.databind.JsonNode;
@@ -22,9 +22,9 @@ public final class ResourceClaimKind {
                 .schema(BuiltinSchemas.of("io.k8s.api.resource.v1.ResourceClaim"))
                 .strategy(new ResourceClaimStrategy())
                 .columns(
-                        Columns.NAME,
-                        Columns.text("State", "State of the claim", ResourceClaimKind::state),
-                        Columns.AGE)
+                        ColumnFactories.NAME,
+                        ColumnFactories.text("State", "State of the claim", ResourceClaimKind::state),
+                        ColumnFactories.AGE)
                 .build();
     }
 
@@ -40,7 +40,7 @@ public final class ResourceClaimKind {
             states.add("pending");
         } else if (allocated) {
             states.add("allocated");
-            if (!JsonTree.isEmpty(status.path("reservedFor"))) {
+            if (!JsonTreeAccessors.isEmpty(status.path("reservedFor"))) {
                 states.add("reserved");
             }
         }

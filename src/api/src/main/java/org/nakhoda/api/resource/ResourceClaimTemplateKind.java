@@ -1,6 +1,6 @@
 package org.nakhoda.api.resource;
 
-import org.nakhoda.api.catalogue.Columns;
+import org.nakhoda.api.catalogue.ColumnFactories;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.schema.BuiltinSchemas;
 
@@ -13,7 +13,7 @@ public final class ResourceClaimTemplateKind {
                 .plural("resourceclaimtemplates")
                 .schema(BuiltinSchemas.of("io.k8s.api.resource.v1.ResourceClaimTemplate"))
                 .strategy(new ResourceClaimTemplateStrategy())
-                .columns(Columns.NAME, Columns.AGE)
+                .columns(ColumnFactories.NAME, ColumnFactories.AGE)
                 .build();
     }
 }

@@ -1,7 +1,7 @@
 package org.nakhoda.api.resource;
 
-import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.ColumnFactories;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.schema.BuiltinSchemas;
 import tools.jackson.databind.node.ObjectNode;
@@ -16,22 +16,25 @@ public final class ResourceSliceKind {
                 .clusterScoped()
                 .schema(BuiltinSchemas.of("io.k8s.api.resource.v1.ResourceSlice"))
                 .strategy(new ResourceSliceStrategy())
-                .selectable("spec.nodeName", o -> JsonTree.text(o, "spec", "nodeName"))
-                .selectable("spec.driver", o -> JsonTree.text(o, "spec", "driver"))
+                .selectable("spec.nodeName", o -> JsonTreeAccessors.text(o, "spec", "nodeName"))
+                .selectable("spec.driver", o -> JsonTreeAccessors.text(o, "spec", "driver"))
                 .columns(
-                        Columns.NAME,
-                        Columns.text("Node", "The node that has the devices", o -> node(o)),
-                        Columns.text("Driver", "The driver that offers them", o -> JsonTree.text(o, "spec", "driver")),
-                        Columns.text(
+                        ColumnFactories.NAME,
+                        ColumnFactories.text("Node", "The node that has the devices", o -> node(o)),
+                        ColumnFactories.text(
+                                "Driver",
+                                "The driver that offers them",
+                                o -> JsonTreeAccessors.text(o, "spec", "driver")),
+                        ColumnFactories.text(
                                 "Pool",
                                 "The pool that they belong to",
-                                o -> JsonTree.text(o.path("spec").path("pool"), "name")),
-                        Columns.AGE)
+                                o -> JsonTreeAccessors.text(o.path("spec").path("pool"), "name")),
+                        ColumnFactories.AGE)
                 .build();
     }
 
     private static String node(ObjectNode slice) {
-        String name = JsonTree.text(slice, "spec", "nodeName");
+        String name = JsonTreeAccessors.text(slice, "spec", "nodeName");
         return name.isEmpty() ? "<unset>" : name;
     }
 }

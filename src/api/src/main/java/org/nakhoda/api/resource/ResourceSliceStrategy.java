@@ -1,7 +1,7 @@
 package org.nakhoda.api.resource;
 
 import java.util.List;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
 import org.nakhoda.api.core.AffinityValidation;
@@ -40,19 +40,19 @@ final class ResourceSliceStrategy extends ObjectStrategy {
                 : MOST_DEVICES;
         if (DraLimits.holds(devices, most, SPEC.child("devices"), errors)) {
             int index = 0;
-            for (ObjectNode device : JsonTree.objects(devices)) {
-                boolean placed = JsonTree.flag(spec, "perDeviceNodeSelection");
+            for (ObjectNode device : JsonTreeAccessors.objects(devices)) {
+                boolean placed = JsonTreeAccessors.flag(spec, "perDeviceNodeSelection");
                 DeviceValidation.validate(device, placed, SPEC.child("devices").index(index++), errors);
             }
-            DraLimits.unique(devices, device -> JsonTree.text(device, "name"), SPEC.child("devices"), errors);
+            DraLimits.unique(devices, device -> JsonTreeAccessors.text(device, "name"), SPEC.child("devices"), errors);
         }
         counters(spec.path("sharedCounters"), SPEC.child("sharedCounters"), errors);
     }
 
     /** Whether a scheduler has more to do for a device than to look at its attributes. */
     private static boolean isElaborate(JsonNode device) {
-        return !JsonTree.isEmpty(device.path("taints"))
-                || !JsonTree.isEmpty(device.path("consumesCounters"))
+        return !JsonTreeAccessors.isEmpty(device.path("taints"))
+                || !JsonTreeAccessors.isEmpty(device.path("consumesCounters"))
                 || device.path("attributes").valueStream().anyMatch(value -> value.valueStream()
                         .anyMatch(JsonNode::isArray));
     }
@@ -62,23 +62,23 @@ final class ResourceSliceStrategy extends ObjectStrategy {
             return;
         }
         int index = 0;
-        for (ObjectNode set : JsonTree.objects(sets)) {
+        for (ObjectNode set : JsonTreeAccessors.objects(sets)) {
             FieldPath at = path.index(index++);
             if (ValueValidation.required(set, "name", at, errors)) {
                 DeviceNames.label(set, "name", at, errors);
             }
             DeviceValidation.counterMap(set, at, errors);
         }
-        DraLimits.unique(sets, set -> JsonTree.text(set, "name"), path, errors);
+        DraLimits.unique(sets, set -> JsonTreeAccessors.text(set, "name"), path, errors);
     }
 
     private static void pool(JsonNode pool, FieldPath path, FieldErrors errors) {
         DeviceNames.pool(pool, "name", path, errors);
-        if (JsonTree.number(pool, "resourceSliceCount", 0) <= 0) {
+        if (JsonTreeAccessors.number(pool, "resourceSliceCount", 0) <= 0) {
             errors.invalid(
                     path.child("resourceSliceCount"), pool.path("resourceSliceCount"), "must be greater than zero");
         }
-        if (JsonTree.number(pool, "generation", 0) < 0) {
+        if (JsonTreeAccessors.number(pool, "generation", 0) < 0) {
             errors.invalid(path.child("generation"), pool.path("generation"), "must be greater than or equal to zero");
         }
     }
@@ -96,14 +96,14 @@ final class ResourceSliceStrategy extends ObjectStrategy {
             }
         }
         for (String flag : List.of("allNodes", "perDeviceNodeSelection")) {
-            if (spec.has(flag) && !JsonTree.flag(spec, flag)) {
+            if (spec.has(flag) && !JsonTreeAccessors.flag(spec, flag)) {
                 errors.invalid(SPEC.child(flag), spec.path(flag), "must be either unset or set to true");
             }
         }
-        int ways = (JsonTree.text(spec, "nodeName").isEmpty() ? 0 : 1)
+        int ways = (JsonTreeAccessors.text(spec, "nodeName").isEmpty() ? 0 : 1)
                 + (spec.path("nodeSelector").isObject() ? 1 : 0)
-                + (JsonTree.flag(spec, "allNodes") ? 1 : 0)
-                + (JsonTree.flag(spec, "perDeviceNodeSelection") ? 1 : 0);
+                + (JsonTreeAccessors.flag(spec, "allNodes") ? 1 : 0)
+                + (JsonTreeAccessors.flag(spec, "perDeviceNodeSelection") ? 1 : 0);
         String rule = "exactly one of `nodeName`, `nodeSelector`, `allNodes`, `perDeviceNodeSelection` is required";
         if (ways == 0) {
             errors.required(SPEC, rule);

@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.x509.Subject;
 import tools.jackson.databind.JsonNode;
@@ -58,9 +58,9 @@ public record CertificateId(String serialNumber, String user, Instant notBefore)
     public static Optional<CertificateId> read(JsonNode json) {
         return json.isObject()
                 ? Optional.of(new CertificateId(
-                        JsonTree.text(json, "serialNumber"),
-                        JsonTree.text(json, "user"),
-                        Instant.parse(JsonTree.text(json, "notBefore"))))
+                        JsonTreeAccessors.text(json, "serialNumber"),
+                        JsonTreeAccessors.text(json, "user"),
+                        Instant.parse(JsonTreeAccessors.text(json, "notBefore"))))
                 : Optional.empty();
     }
 }

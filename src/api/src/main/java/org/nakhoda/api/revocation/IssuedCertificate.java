@@ -4,8 +4,8 @@ import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
-import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.ColumnFactories;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.masters.MasterKind;
 import org.nakhoda.api.x509.Subject;
@@ -51,18 +51,18 @@ public record IssuedCertificate(
     public static IssuedCertificate read(JsonNode object) {
         JsonNode spec = object.path("spec");
         return new IssuedCertificate(
-                Columns.name(object),
-                JsonTree.text(spec, "user"),
+                ColumnFactories.name(object),
+                JsonTreeAccessors.text(spec, "user"),
                 spec.path("groups")
                         .valueStream()
                         .map(group -> group.asString(""))
                         .toList(),
-                Columns.instant(JsonTree.text(spec, "issuedAt")),
-                Columns.instant(JsonTree.text(spec, "notAfter")),
-                JsonTree.text(spec, "requester"),
-                JsonTree.text(spec, "master"),
-                JsonTree.text(spec, "file"),
-                JsonTree.flag(spec, "inUse"));
+                ColumnFactories.instant(JsonTreeAccessors.text(spec, "issuedAt")),
+                ColumnFactories.instant(JsonTreeAccessors.text(spec, "notAfter")),
+                JsonTreeAccessors.text(spec, "requester"),
+                JsonTreeAccessors.text(spec, "master"),
+                JsonTreeAccessors.text(spec, "file"),
+                JsonTreeAccessors.flag(spec, "inUse"));
     }
 
     public IssuedCertificate usedBy(String masterName, String fileName) {

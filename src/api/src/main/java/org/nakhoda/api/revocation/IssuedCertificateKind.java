@@ -3,12 +3,12 @@ package org.nakhoda.api.revocation;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.ColumnFactories;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.catalogue.Scope;
-import org.nakhoda.api.fieldmanager.ManagerVersions.Shape;
+import org.nakhoda.api.fieldmanager.KindVersionConversions.Shape;
 import org.nakhoda.api.masters.MasterKind;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.schema.HandWrittenSchema;
@@ -48,16 +48,18 @@ public final class IssuedCertificateKind {
                         Map.of("spec", HandWrittenSchema.object("The certificate.", spec))))
                 .strategy(new Rules())
                 .columns(
-                        Columns.NAME,
-                        Columns.text("User", "The subject's common name", o -> JsonTree.text(o, "spec", "user")),
-                        Columns.text("Expires", "When it expires", o -> JsonTree.text(o, "spec", "notAfter")),
-                        Columns.text(
+                        ColumnFactories.NAME,
+                        ColumnFactories.text(
+                                "User", "The subject's common name", o -> JsonTreeAccessors.text(o, "spec", "user")),
+                        ColumnFactories.text(
+                                "Expires", "When it expires", o -> JsonTreeAccessors.text(o, "spec", "notAfter")),
+                        ColumnFactories.text(
                                 "Master",
                                 "The master that has or had it",
-                                o -> Columns.orNone(JsonTree.text(o, "spec", "master"))),
-                        Columns.AGE)
-                .selectable("spec.user", o -> JsonTree.text(o, "spec", "user"))
-                .selectable(IN_USE, o -> Boolean.toString(JsonTree.flag(o.path("spec"), "inUse")))
+                                o -> ColumnFactories.orNone(JsonTreeAccessors.text(o, "spec", "master"))),
+                        ColumnFactories.AGE)
+                .selectable("spec.user", o -> JsonTreeAccessors.text(o, "spec", "user"))
+                .selectable(IN_USE, o -> Boolean.toString(JsonTreeAccessors.flag(o.path("spec"), "inUse")))
                 .build();
     }
 
@@ -69,12 +71,12 @@ public final class IssuedCertificateKind {
         @Override
         public void validate(ObjectNode object, FieldErrors errors) {
             super.validate(object, errors);
-            RevocationKind.validateSerialNumber("metadata.name", Columns.name(object), errors);
-            if (JsonTree.text(object, "spec", "user").isEmpty()) {
+            RevocationKind.validateSerialNumber("metadata.name", ColumnFactories.name(object), errors);
+            if (JsonTreeAccessors.text(object, "spec", "user").isEmpty()) {
                 errors.required("spec.user", "");
             }
             for (String field : List.of("issuedAt", "notAfter")) {
-                RevocationKind.validateTime(field, JsonTree.text(object, "spec", field), errors);
+                RevocationKind.validateTime(field, JsonTreeAccessors.text(object, "spec", field), errors);
             }
         }
     }

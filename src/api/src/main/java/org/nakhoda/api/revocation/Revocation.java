@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.Optional;
-import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.ColumnFactories;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.masters.MasterKind;
 import tools.jackson.databind.JsonNode;
@@ -85,11 +85,11 @@ public record Revocation(String serialNumber, String user, String reason, Instan
     public static Revocation read(JsonNode object) {
         JsonNode spec = object.path("spec");
         return new Revocation(
-                JsonTree.text(spec, "serialNumber"),
-                JsonTree.text(spec, "user"),
-                JsonTree.text(spec, "reason"),
-                Columns.instant(JsonTree.text(spec, "revokedAt")),
-                Columns.instant(JsonTree.text(spec, "expiresAt")));
+                JsonTreeAccessors.text(spec, "serialNumber"),
+                JsonTreeAccessors.text(spec, "user"),
+                JsonTreeAccessors.text(spec, "reason"),
+                ColumnFactories.instant(JsonTreeAccessors.text(spec, "revokedAt")),
+                ColumnFactories.instant(JsonTreeAccessors.text(spec, "expiresAt")));
     }
 
     /**

@@ -4,12 +4,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.ColumnFactories;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.catalogue.Scope;
-import org.nakhoda.api.fieldmanager.ManagerVersions.Shape;
+import org.nakhoda.api.fieldmanager.KindVersionConversions.Shape;
 import org.nakhoda.api.masters.MasterKind;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.schema.HandWrittenSchema;
@@ -57,16 +57,16 @@ public final class RevocationKind {
                                         "What is revoked: exactly one of serialNumber and user.", spec))))
                 .strategy(new Rules())
                 .columns(
-                        Columns.NAME,
-                        Columns.text(
+                        ColumnFactories.NAME,
+                        ColumnFactories.text(
                                 "User",
                                 "Whose certificates are revoked",
-                                o -> Columns.orNone(JsonTree.text(o, "spec", "user"))),
-                        Columns.text(
+                                o -> ColumnFactories.orNone(JsonTreeAccessors.text(o, "spec", "user"))),
+                        ColumnFactories.text(
                                 "Reason",
                                 "Why they are revoked",
-                                o -> Columns.orNone(JsonTree.text(o, "spec", "reason"))),
-                        Columns.AGE)
+                                o -> ColumnFactories.orNone(JsonTreeAccessors.text(o, "spec", "reason"))),
+                        ColumnFactories.AGE)
                 .build();
     }
 
@@ -77,7 +77,7 @@ public final class RevocationKind {
     }
 
     static void validateTime(String specField, String text, FieldErrors errors) {
-        if (Columns.instant(text) == null) {
+        if (ColumnFactories.instant(text) == null) {
             errors.invalid("spec." + specField, text, "must be a time such as 2027-01-31T12:00:00Z");
         }
     }
@@ -91,8 +91,8 @@ public final class RevocationKind {
         public void validate(ObjectNode object, FieldErrors errors) {
             super.validate(object, errors);
             JsonNode spec = object.path("spec");
-            String serialNumber = JsonTree.text(spec, "serialNumber");
-            String user = JsonTree.text(spec, "user");
+            String serialNumber = JsonTreeAccessors.text(spec, "serialNumber");
+            String user = JsonTreeAccessors.text(spec, "user");
             if (serialNumber.isEmpty() == user.isEmpty()) {
                 errors.required("spec", "exactly one of serialNumber and user");
                 return;
@@ -103,15 +103,15 @@ public final class RevocationKind {
                 errors.forbidden("spec.user", "a master's identity is revoked with `nakhoda masters remove`");
             }
             String name = user.isEmpty() ? Revocation.nameOfSerial(serialNumber) : Revocation.nameOfUser(user);
-            if (!Columns.name(object).equals(name)) {
-                errors.invalid("metadata.name", Columns.name(object), "must be " + name + " for this spec");
+            if (!ColumnFactories.name(object).equals(name)) {
+                errors.invalid("metadata.name", ColumnFactories.name(object), "must be " + name + " for this spec");
             }
-            if (JsonTree.text(spec, "reason").length() > MAX_REASON) {
+            if (JsonTreeAccessors.text(spec, "reason").length() > MAX_REASON) {
                 errors.tooLong("spec.reason", MAX_REASON);
             }
             for (String field : List.of("revokedAt", "expiresAt")) {
-                if (!JsonTree.text(spec, field).isEmpty()) {
-                    validateTime(field, JsonTree.text(spec, field), errors);
+                if (!JsonTreeAccessors.text(spec, field).isEmpty()) {
+                    validateTime(field, JsonTreeAccessors.text(spec, field), errors);
                 }
             }
         }

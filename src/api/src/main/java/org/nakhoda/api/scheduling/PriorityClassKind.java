@@ -1,7 +1,7 @@
 package org.nakhoda.api.scheduling;
 
-import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.ColumnFactories;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.schema.BuiltinSchemas;
 
@@ -17,18 +17,18 @@ public final class PriorityClassKind {
                 .schema(BuiltinSchemas.of("io.k8s.api.scheduling.v1.PriorityClass"))
                 .strategy(new PriorityClassStrategy())
                 .columns(
-                        Columns.NAME,
-                        Columns.number("Value", "The priority", o -> JsonTree.number(o, "value", 0)),
-                        Columns.text(
+                        ColumnFactories.NAME,
+                        ColumnFactories.number("Value", "The priority", o -> JsonTreeAccessors.number(o, "value", 0)),
+                        ColumnFactories.text(
                                         "Global-Default",
                                         "Whether pods without a class get it",
-                                        o -> Boolean.toString(JsonTree.flag(o, "globalDefault")))
+                                        o -> Boolean.toString(JsonTreeAccessors.flag(o, "globalDefault")))
                                 .as("boolean"),
-                        Columns.AGE,
-                        Columns.text(
+                        ColumnFactories.AGE,
+                        ColumnFactories.text(
                                 "PreemptionPolicy",
                                 "Whether its pods may preempt others",
-                                o -> JsonTree.text(o, "preemptionPolicy")))
+                                o -> JsonTreeAccessors.text(o, "preemptionPolicy")))
                 .build();
     }
 }

@@ -1,7 +1,7 @@
 package org.nakhoda.api.scheduling;
 
 import java.util.List;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
 import org.nakhoda.api.validation.FieldErrors;
@@ -21,7 +21,7 @@ final class PriorityClassStrategy extends ObjectStrategy {
 
     @Override
     public void setDefaults(ObjectNode priorityClass) {
-        JsonTree.defaultChoice(priorityClass, "preemptionPolicy", "PreemptLowerPriority");
+        JsonTreeAccessors.defaultChoice(priorityClass, "preemptionPolicy", "PreemptLowerPriority");
     }
 
     /** The generation stays the first one. */
@@ -33,13 +33,13 @@ final class PriorityClassStrategy extends ObjectStrategy {
     @Override
     public void validate(ObjectNode priorityClass, FieldErrors errors) {
         super.validate(priorityClass, errors);
-        String name = JsonTree.text(priorityClass, "metadata", "name");
+        String name = JsonTreeAccessors.text(priorityClass, "metadata", "name");
         if (name.startsWith("system-")) {
             if (!SYSTEM.contains(name)) {
                 errors.forbidden(
                         "metadata.name", "names with the prefix 'system-' are reserved for system priority classes");
             }
-        } else if (JsonTree.number(priorityClass, "value", 0) > HIGHEST_FOR_USERS) {
+        } else if (JsonTreeAccessors.number(priorityClass, "value", 0) > HIGHEST_FOR_USERS) {
             errors.forbidden("value", "maximum allowed value of a user defined priority is " + HIGHEST_FOR_USERS);
         }
         if (!ValueValidation.required(priorityClass, "preemptionPolicy", FieldPath.ROOT, errors)) {
@@ -52,7 +52,7 @@ final class PriorityClassStrategy extends ObjectStrategy {
     @Override
     public void validateUpdate(ObjectNode priorityClass, ObjectNode old, FieldErrors errors) {
         super.validateUpdate(priorityClass, old, errors);
-        if (JsonTree.number(priorityClass, "value", 0) != JsonTree.number(old, "value", 0)) {
+        if (JsonTreeAccessors.number(priorityClass, "value", 0) != JsonTreeAccessors.number(old, "value", 0)) {
             errors.forbidden("value", "may not be changed in an update.");
         }
         ValueValidation.immutable(priorityClass, old, "preemptionPolicy", FieldPath.ROOT, errors);

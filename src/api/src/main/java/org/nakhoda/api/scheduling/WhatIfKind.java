@@ -8,8 +8,8 @@ import static org.nakhoda.api.schema.HandWrittenSchema.text;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
-import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.ColumnFactories;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.masters.MasterKind;
 import org.nakhoda.api.schema.HandWrittenSchema;
@@ -36,16 +36,16 @@ public final class WhatIfKind {
                         new TreeMap<>(Map.of("spec", spec(), "status", status()))))
                 .strategy(new WhatIfStrategy())
                 .columns(
-                        Columns.NAME,
-                        Columns.text(
+                        ColumnFactories.NAME,
+                        ColumnFactories.text(
                                 "Phase",
                                 "Answered or Failed",
-                                one -> Columns.orNone(JsonTree.text(one, "status", "phase"))),
-                        Columns.number(
+                                one -> ColumnFactories.orNone(JsonTreeAccessors.text(one, "status", "phase"))),
+                        ColumnFactories.number(
                                 "Waits",
                                 "Number of pods that would be unschedulable",
-                                one -> JsonTree.number(one.path("status"), "waits", 0)),
-                        Columns.AGE)
+                                one -> JsonTreeAccessors.number(one.path("status"), "waits", 0)),
+                        ColumnFactories.AGE)
                 .build();
     }
 

@@ -1,7 +1,7 @@
 package org.nakhoda.api.scheduling;
 
 import java.util.List;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
 import org.nakhoda.api.validation.FieldErrors;
@@ -35,9 +35,9 @@ final class WhatIfStrategy extends ObjectStrategy {
                 ValueValidation.oneOf(scale, "kind", List.of("Deployment", "ReplicaSet", "StatefulSet"), at, errors);
             }
             for (String field : List.of("namespace", "name")) {
-                String fault = NameValidation.subdomain(JsonTree.text(scale, field));
+                String fault = NameValidation.subdomain(JsonTreeAccessors.text(scale, field));
                 if (fault != null) {
-                    errors.invalid(at.child(field), JsonTree.text(scale, field), fault);
+                    errors.invalid(at.child(field), JsonTreeAccessors.text(scale, field), fault);
                 }
             }
             ValueValidation.within(scale, "replicas", 0, MOST_REPLICAS, at, errors);

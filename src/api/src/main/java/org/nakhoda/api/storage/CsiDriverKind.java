@@ -1,7 +1,7 @@
 package org.nakhoda.api.storage;
 
-import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.ColumnFactories;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.schema.BuiltinSchemas;
 import tools.jackson.databind.JsonNode;
@@ -19,42 +19,46 @@ public final class CsiDriverKind {
                 .schema(BuiltinSchemas.of("io.k8s.api.storage.v1.CSIDriver"))
                 .strategy(new CsiDriverStrategy())
                 .columns(
-                        Columns.NAME,
-                        Columns.text(
+                        ColumnFactories.NAME,
+                        ColumnFactories.text(
                                         "AttachRequired",
                                         "Whether volumes are attached before they are mounted",
-                                        o -> JsonTree.scalar(o.path("spec").path("attachRequired")))
+                                        o -> JsonTreeAccessors.scalar(
+                                                o.path("spec").path("attachRequired")))
                                 .as("boolean"),
-                        Columns.text(
+                        ColumnFactories.text(
                                         "PodInfoOnMount",
                                         "Whether the driver receives pod information on mount",
-                                        o -> JsonTree.scalar(o.path("spec").path("podInfoOnMount")))
+                                        o -> JsonTreeAccessors.scalar(
+                                                o.path("spec").path("podInfoOnMount")))
                                 .as("boolean"),
-                        Columns.text(
+                        ColumnFactories.text(
                                         "StorageCapacity",
                                         "Whether the scheduler considers storage capacity",
-                                        o -> JsonTree.scalar(o.path("spec").path("storageCapacity")))
+                                        o -> JsonTreeAccessors.scalar(
+                                                o.path("spec").path("storageCapacity")))
                                 .as("boolean"),
-                        Columns.text(
+                        ColumnFactories.text(
                                 "TokenRequests",
                                 "Audiences of the tokens that the driver gets",
                                 CsiDriverKind::audiences),
-                        Columns.text(
+                        ColumnFactories.text(
                                         "RequiresRepublish",
                                         "Whether volumes are republished periodically",
-                                        o -> Boolean.toString(JsonTree.flag(o.path("spec"), "requiresRepublish")))
+                                        o -> Boolean.toString(
+                                                JsonTreeAccessors.flag(o.path("spec"), "requiresRepublish")))
                                 .as("boolean"),
-                        Columns.text(
+                        ColumnFactories.text(
                                 "Modes",
                                 "Kinds of volume that the driver supports",
-                                o -> Columns.orNone(
-                                        Columns.joined(o.path("spec").path("volumeLifecycleModes")))),
-                        Columns.AGE)
+                                o -> ColumnFactories.orNone(
+                                        ColumnFactories.joined(o.path("spec").path("volumeLifecycleModes")))),
+                        ColumnFactories.AGE)
                 .build();
     }
 
     private static String audiences(ObjectNode driver) {
         JsonNode requests = driver.path("spec").path("tokenRequests");
-        return requests.isMissingNode() ? "<unset>" : Columns.each(requests, "audience");
+        return requests.isMissingNode() ? "<unset>" : ColumnFactories.each(requests, "audience");
     }
 }

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
 import org.nakhoda.api.validation.FieldErrors;
@@ -47,15 +47,15 @@ final class CsiDriverStrategy extends ObjectStrategy {
 
     @Override
     public void setDefaults(ObjectNode driver) {
-        ObjectNode spec = JsonTree.child(driver, "spec");
-        JsonTree.defaultFlag(spec, "attachRequired", true);
-        JsonTree.defaultFlag(spec, "podInfoOnMount", false);
-        JsonTree.defaultFlag(spec, "storageCapacity", false);
-        JsonTree.defaultFlag(spec, "requiresRepublish", false);
-        JsonTree.defaultFlag(spec, "seLinuxMount", false);
-        JsonTree.defaultChoice(spec, "fsGroupPolicy", "ReadWriteOnceWithFSType");
-        if (JsonTree.isEmpty(spec.path("volumeLifecycleModes"))) {
-            JsonTree.list(spec, "volumeLifecycleModes").add("Persistent");
+        ObjectNode spec = JsonTreeAccessors.child(driver, "spec");
+        JsonTreeAccessors.defaultFlag(spec, "attachRequired", true);
+        JsonTreeAccessors.defaultFlag(spec, "podInfoOnMount", false);
+        JsonTreeAccessors.defaultFlag(spec, "storageCapacity", false);
+        JsonTreeAccessors.defaultFlag(spec, "requiresRepublish", false);
+        JsonTreeAccessors.defaultFlag(spec, "seLinuxMount", false);
+        JsonTreeAccessors.defaultChoice(spec, "fsGroupPolicy", "ReadWriteOnceWithFSType");
+        if (JsonTreeAccessors.isEmpty(spec.path("volumeLifecycleModes"))) {
+            JsonTreeAccessors.list(spec, "volumeLifecycleModes").add("Persistent");
         }
     }
 
@@ -71,12 +71,12 @@ final class CsiDriverStrategy extends ObjectStrategy {
         }
         Set<String> audiences = new HashSet<>();
         int index = 0;
-        for (ObjectNode token : JsonTree.objects(spec, "tokenRequests")) {
+        for (ObjectNode token : JsonTreeAccessors.objects(spec, "tokenRequests")) {
             FieldPath at = SPEC.child("tokenRequests").index(index++);
-            if (!audiences.add(JsonTree.text(token, "audience"))) {
+            if (!audiences.add(JsonTreeAccessors.text(token, "audience"))) {
                 errors.duplicate(at.child("audience"), token.path("audience"));
             }
-            long seconds = JsonTree.number(token, "expirationSeconds", LEAST_TOKEN_SECONDS);
+            long seconds = JsonTreeAccessors.number(token, "expirationSeconds", LEAST_TOKEN_SECONDS);
             if (seconds < LEAST_TOKEN_SECONDS) {
                 errors.invalid(
                         at.child("expirationSeconds"),
@@ -89,7 +89,7 @@ final class CsiDriverStrategy extends ObjectStrategy {
                         "may not specify a duration larger than 2^32 seconds");
             }
         }
-        if (JsonTree.number(spec, "nodeAllocatableUpdatePeriodSeconds", 10) < 10) {
+        if (JsonTreeAccessors.number(spec, "nodeAllocatableUpdatePeriodSeconds", 10) < 10) {
             errors.invalid(
                     SPEC.child("nodeAllocatableUpdatePeriodSeconds"),
                     spec.path("nodeAllocatableUpdatePeriodSeconds"),

@@ -1,6 +1,6 @@
 package org.nakhoda.api.storage;
 
-import org.nakhoda.api.catalogue.Columns;
+import org.nakhoda.api.catalogue.ColumnFactories;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.schema.BuiltinSchemas;
 
@@ -16,11 +16,11 @@ public final class CsiNodeKind {
                 .schema(BuiltinSchemas.of("io.k8s.api.storage.v1.CSINode"))
                 .strategy(new CsiNodeStrategy())
                 .columns(
-                        Columns.NAME,
-                        Columns.number("Drivers", "Number of CSI drivers on the node", o -> o.path("spec")
+                        ColumnFactories.NAME,
+                        ColumnFactories.number("Drivers", "Number of CSI drivers on the node", o -> o.path("spec")
                                 .path("drivers")
                                 .size()),
-                        Columns.AGE)
+                        ColumnFactories.AGE)
                 .build();
     }
 }

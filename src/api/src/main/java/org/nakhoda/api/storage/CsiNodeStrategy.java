@@ -2,7 +2,7 @@ package org.nakhoda.api.storage;
 
 import java.util.HashSet;
 import java.util.Set;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
 import org.nakhoda.api.validation.FieldErrors;
@@ -26,14 +26,14 @@ final class CsiNodeStrategy extends ObjectStrategy {
         super.validate(node, errors);
         Set<String> names = new HashSet<>();
         int index = 0;
-        for (ObjectNode driver : JsonTree.objects(node.path("spec"), "drivers")) {
+        for (ObjectNode driver : JsonTreeAccessors.objects(node.path("spec"), "drivers")) {
             FieldPath at = DRIVERS.index(index++);
             DriverNames.required(driver, "name", at, errors);
-            if (!names.add(JsonTree.text(driver, "name"))) {
+            if (!names.add(JsonTreeAccessors.text(driver, "name"))) {
                 errors.duplicate(at.child("name"), driver.path("name"));
             }
             if (ValueValidation.required(driver, "nodeID", at, errors)
-                    && JsonTree.text(driver, "nodeID").length() > MOST_ID_BYTES) {
+                    && JsonTreeAccessors.text(driver, "nodeID").length() > MOST_ID_BYTES) {
                 errors.invalid(
                         at.child("nodeID"), driver.path("nodeID"), "must be " + MOST_ID_BYTES + " characters or less");
             }
@@ -58,11 +58,11 @@ final class CsiNodeStrategy extends ObjectStrategy {
     @Override
     public void validateUpdate(ObjectNode node, ObjectNode old, FieldErrors errors) {
         super.validateUpdate(node, old, errors);
-        for (ObjectNode driver : JsonTree.objects(node.path("spec"), "drivers")) {
-            for (ObjectNode before : JsonTree.objects(old.path("spec"), "drivers")) {
+        for (ObjectNode driver : JsonTreeAccessors.objects(node.path("spec"), "drivers")) {
+            for (ObjectNode before : JsonTreeAccessors.objects(old.path("spec"), "drivers")) {
                 boolean same = before.path("name").equals(driver.path("name"));
                 ObjectNode rest = driver.deepCopy();
-                JsonTree.carry(before, rest, "allocatable");
+                JsonTreeAccessors.carry(before, rest, "allocatable");
                 if (same && !ValueValidation.same(rest, before)) {
                     errors.invalid(DRIVERS, driver, "field is immutable");
                 }

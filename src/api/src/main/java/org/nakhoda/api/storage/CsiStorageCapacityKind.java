@@ -1,7 +1,7 @@
 package org.nakhoda.api.storage;
 
-import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.ColumnFactories;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.schema.BuiltinSchemas;
 
@@ -16,12 +16,13 @@ public final class CsiStorageCapacityKind {
                 .schema(BuiltinSchemas.of("io.k8s.api.storage.v1.CSIStorageCapacity"))
                 .strategy(new CsiStorageCapacityStrategy())
                 .columns(
-                        Columns.NAME,
-                        Columns.text(
+                        ColumnFactories.NAME,
+                        ColumnFactories.text(
                                 "StorageClassName",
                                 "The storage class that the capacity is for",
-                                o -> JsonTree.text(o, "storageClassName")),
-                        Columns.text("Capacity", "Available capacity", o -> JsonTree.scalar(o.path("capacity"))))
+                                o -> JsonTreeAccessors.text(o, "storageClassName")),
+                        ColumnFactories.text(
+                                "Capacity", "Available capacity", o -> JsonTreeAccessors.scalar(o.path("capacity"))))
                 .build();
     }
 }

@@ -1,10 +1,10 @@
 package org.nakhoda.api.storage;
 
 import java.util.List;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.core.DeprecatedNodeLabels;
-import org.nakhoda.api.core.ResourceValidation;
+import org.nakhoda.api.core.ResourceRequirementsValidation;
 import org.nakhoda.api.core.SelectorValidation;
 import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.api.validation.FieldErrors;
@@ -22,13 +22,13 @@ final class CsiStorageCapacityStrategy extends ObjectStrategy {
     @Override
     public void validate(ObjectNode capacity, FieldErrors errors) {
         super.validate(capacity, errors);
-        String storageClass = JsonTree.text(capacity, "storageClassName");
+        String storageClass = JsonTreeAccessors.text(capacity, "storageClassName");
         String fault = NameValidation.subdomain(storageClass);
         if (fault != null) {
             errors.invalid("storageClassName", storageClass, fault);
         }
         SelectorValidation.selector(capacity.path("nodeTopology"), FieldPath.of("nodeTopology"), errors);
-        Quantity amount = ResourceValidation.quantity(capacity.path("capacity"));
+        Quantity amount = ResourceRequirementsValidation.quantity(capacity.path("capacity"));
         if (amount != null && amount.signum() < 0) {
             errors.invalid("capacity", capacity.path("capacity"), "must be greater than or equal to 0");
         }

@@ -1,7 +1,7 @@
 package org.nakhoda.api.storage;
 
 import java.util.Locale;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
 import org.nakhoda.api.validation.NameValidation;
@@ -24,7 +24,7 @@ public final class DriverNames {
     /** Absent or empty is a fault. */
     public static void required(JsonNode parent, String field, FieldPath path, FieldErrors errors) {
         if (ValueValidation.required(parent, field, path, errors)) {
-            String fault = fault(JsonTree.text(parent, field));
+            String fault = fault(JsonTreeAccessors.text(parent, field));
             if (fault != null) {
                 errors.invalid(path.child(field), parent.path(field), fault);
             }

@@ -1,8 +1,8 @@
 package org.nakhoda.api.storage;
 
 import org.nakhoda.api.catalogue.Column;
-import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.ColumnFactories;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.schema.BuiltinSchemas;
 
@@ -24,22 +24,24 @@ public final class StorageClassKind {
                                 "name",
                                 "Name of the class, marked if it is the default",
                                 0,
-                                (o, now) -> Columns.node(StorageClassStrategy.shownName(o))),
-                        Columns.text(
-                                "Provisioner", "The provisioner of the volumes", o -> JsonTree.text(o, "provisioner")),
-                        Columns.text(
+                                (o, now) -> ColumnFactories.node(StorageClassStrategy.shownName(o))),
+                        ColumnFactories.text(
+                                "Provisioner",
+                                "The provisioner of the volumes",
+                                o -> JsonTreeAccessors.text(o, "provisioner")),
+                        ColumnFactories.text(
                                 "ReclaimPolicy",
                                 "What happens to released volumes",
-                                o -> JsonTree.text(o, "reclaimPolicy")),
-                        Columns.text(
+                                o -> JsonTreeAccessors.text(o, "reclaimPolicy")),
+                        ColumnFactories.text(
                                 "VolumeBindingMode",
                                 "When volumes are bound",
-                                o -> JsonTree.text(o, "volumeBindingMode")),
-                        Columns.text(
+                                o -> JsonTreeAccessors.text(o, "volumeBindingMode")),
+                        ColumnFactories.text(
                                 "AllowVolumeExpansion",
                                 "Whether volumes can grow",
-                                o -> Boolean.toString(JsonTree.flag(o, "allowVolumeExpansion"))),
-                        Columns.AGE)
+                                o -> Boolean.toString(JsonTreeAccessors.flag(o, "allowVolumeExpansion"))),
+                        ColumnFactories.AGE)
                 .build();
     }
 }

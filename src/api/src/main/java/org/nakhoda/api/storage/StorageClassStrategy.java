@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
 import org.nakhoda.api.core.DeprecatedNodeLabels;
@@ -27,24 +27,25 @@ final class StorageClassStrategy extends ObjectStrategy {
 
     /** The name, marked if claims without a class get this one. */
     static String shownName(ObjectNode storageClass) {
-        String name = JsonTree.text(storageClass, "metadata", "name");
+        String name = JsonTreeAccessors.text(storageClass, "metadata", "name");
         JsonNode annotations = storageClass.path("metadata").path("annotations");
-        boolean marked = JsonTree.text(annotations, DEFAULT).equals("true")
-                || JsonTree.text(annotations, OLD_DEFAULT).equals("true");
+        boolean marked = JsonTreeAccessors.text(annotations, DEFAULT).equals("true")
+                || JsonTreeAccessors.text(annotations, OLD_DEFAULT).equals("true");
         return marked ? name + " (default)" : name;
     }
 
     @Override
     public void setDefaults(ObjectNode storageClass) {
-        JsonTree.defaultChoice(storageClass, "reclaimPolicy", "Delete");
-        JsonTree.defaultChoice(storageClass, "volumeBindingMode", "Immediate");
+        JsonTreeAccessors.defaultChoice(storageClass, "reclaimPolicy", "Delete");
+        JsonTreeAccessors.defaultChoice(storageClass, "volumeBindingMode", "Immediate");
     }
 
     @Override
     public void validate(ObjectNode storageClass, FieldErrors errors) {
         super.validate(storageClass, errors);
         if (ValueValidation.required(storageClass, "provisioner", FieldPath.ROOT, errors)) {
-            String provisioner = JsonTree.text(storageClass, "provisioner").toLowerCase(Locale.ROOT);
+            String provisioner =
+                    JsonTreeAccessors.text(storageClass, "provisioner").toLowerCase(Locale.ROOT);
             if (NameValidation.qualified(provisioner) != null) {
                 errors.invalid("provisioner", provisioner, NameValidation.qualified(provisioner));
             }
@@ -65,20 +66,20 @@ final class StorageClassStrategy extends ObjectStrategy {
     private static void topologies(ObjectNode storageClass, FieldErrors errors) {
         Set<JsonNode> terms = new HashSet<>();
         int index = 0;
-        for (ObjectNode term : JsonTree.objects(storageClass, "allowedTopologies")) {
+        for (ObjectNode term : JsonTreeAccessors.objects(storageClass, "allowedTopologies")) {
             FieldPath path = FieldPath.of("allowedTopologies").index(index++).child("matchLabelExpressions");
             if (!terms.add(term.path("matchLabelExpressions"))
-                    || JsonTree.isEmpty(term.path("matchLabelExpressions"))) {
+                    || JsonTreeAccessors.isEmpty(term.path("matchLabelExpressions"))) {
                 errors.duplicate(path, term.stringNode(""));
             }
             Set<String> keys = new HashSet<>();
             int position = 0;
-            for (ObjectNode expression : JsonTree.objects(term, "matchLabelExpressions")) {
+            for (ObjectNode expression : JsonTreeAccessors.objects(term, "matchLabelExpressions")) {
                 FieldPath at = path.index(position++);
-                String fault = NameValidation.qualified(JsonTree.text(expression, "key"));
+                String fault = NameValidation.qualified(JsonTreeAccessors.text(expression, "key"));
                 if (fault != null) {
                     errors.invalid(at.child("key"), expression.path("key"), fault);
-                } else if (!keys.add(JsonTree.text(expression, "key"))) {
+                } else if (!keys.add(JsonTreeAccessors.text(expression, "key"))) {
                     errors.duplicate(at.child("key"), expression.path("key"));
                 }
                 ValueValidation.required(expression, "values", at, errors);
@@ -98,7 +99,7 @@ final class StorageClassStrategy extends ObjectStrategy {
     public List<String> warnings(ObjectNode storageClass) {
         List<String> warnings = new ArrayList<>(0);
         int index = 0;
-        for (ObjectNode term : JsonTree.objects(storageClass, "allowedTopologies")) {
+        for (ObjectNode term : JsonTreeAccessors.objects(storageClass, "allowedTopologies")) {
             FieldPath at = FieldPath.of("allowedTopologies").index(index++).child("matchLabelExpressions");
             warnings.addAll(DeprecatedNodeLabels.ofExpressions(term.path("matchLabelExpressions"), at));
         }

@@ -1,7 +1,7 @@
 package org.nakhoda.api.storage;
 
-import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.ColumnFactories;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.schema.BuiltinSchemas;
 
@@ -18,20 +18,24 @@ public final class VolumeAttachmentKind {
                 .schema(BuiltinSchemas.of("io.k8s.api.storage.v1.VolumeAttachment"))
                 .strategy(new VolumeAttachmentStrategy())
                 .columns(
-                        Columns.NAME,
-                        Columns.text("Attacher", "The driver that attaches", o -> JsonTree.text(o, "spec", "attacher"))
+                        ColumnFactories.NAME,
+                        ColumnFactories.text(
+                                        "Attacher",
+                                        "The driver that attaches",
+                                        o -> JsonTreeAccessors.text(o, "spec", "attacher"))
                                 .identifying(),
-                        Columns.text(
+                        ColumnFactories.text(
                                 "PV",
                                 "The persistent volume",
-                                o -> JsonTree.text(o.path("spec").path("source"), "persistentVolumeName")),
-                        Columns.text("Node", "The node", o -> JsonTree.text(o.path("spec"), "nodeName")),
-                        Columns.text(
+                                o -> JsonTreeAccessors.text(o.path("spec").path("source"), "persistentVolumeName")),
+                        ColumnFactories.text(
+                                "Node", "The node", o -> JsonTreeAccessors.text(o.path("spec"), "nodeName")),
+                        ColumnFactories.text(
                                         "Attached",
                                         "Whether the volume is attached",
-                                        o -> Boolean.toString(JsonTree.flag(o.path("status"), "attached")))
+                                        o -> Boolean.toString(JsonTreeAccessors.flag(o.path("status"), "attached")))
                                 .as("boolean"),
-                        Columns.AGE)
+                        ColumnFactories.AGE)
                 .build();
     }
 }

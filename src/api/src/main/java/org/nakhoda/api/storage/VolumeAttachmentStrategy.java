@@ -1,7 +1,7 @@
 package org.nakhoda.api.storage;
 
 import java.util.List;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
 import org.nakhoda.api.json.Json;
@@ -30,7 +30,7 @@ final class VolumeAttachmentStrategy extends ObjectStrategy {
         super.validate(attachment, errors);
         JsonNode spec = attachment.path("spec");
         DriverNames.required(spec, "attacher", SPEC, errors);
-        String node = JsonTree.text(spec, "nodeName");
+        String node = JsonTreeAccessors.text(spec, "nodeName");
         String fault = NameValidation.subdomain(node);
         if (fault != null) {
             errors.invalid(SPEC.child("nodeName"), node, fault);
@@ -45,7 +45,7 @@ final class VolumeAttachmentStrategy extends ObjectStrategy {
             errors.forbidden(
                     SPEC.child("source"), "must specify exactly one of inlineVolumeSpec and persistentVolumeName");
         } else if (named) {
-            fault = NameValidation.subdomain(JsonTree.text(source, "persistentVolumeName"));
+            fault = NameValidation.subdomain(JsonTreeAccessors.text(source, "persistentVolumeName"));
             if (fault != null) {
                 errors.invalid(
                         SPEC.child("source", "persistentVolumeName"), source.path("persistentVolumeName"), fault);

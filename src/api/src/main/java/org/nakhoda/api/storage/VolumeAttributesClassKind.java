@@ -1,7 +1,7 @@
 package org.nakhoda.api.storage;
 
-import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.ColumnFactories;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.schema.BuiltinSchemas;
 
@@ -17,9 +17,10 @@ public final class VolumeAttributesClassKind {
                 .schema(BuiltinSchemas.of("io.k8s.api.storage.v1.VolumeAttributesClass"))
                 .strategy(new VolumeAttributesClassStrategy())
                 .columns(
-                        Columns.NAME,
-                        Columns.text("DriverName", "The CSI driver", o -> JsonTree.text(o, "driverName")),
-                        Columns.AGE)
+                        ColumnFactories.NAME,
+                        ColumnFactories.text(
+                                "DriverName", "The CSI driver", o -> JsonTreeAccessors.text(o, "driverName")),
+                        ColumnFactories.AGE)
                 .build();
     }
 }

@@ -1,7 +1,7 @@
 package org.nakhoda.api.storage;
 
 import java.util.List;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
 import org.nakhoda.api.validation.FieldErrors;
@@ -24,7 +24,7 @@ final class VolumeAttributesClassStrategy extends ObjectStrategy {
         super.validate(attributes, errors);
         DriverNames.required(attributes, "driverName", FieldPath.ROOT, errors);
         JsonNode parameters = attributes.path("parameters");
-        if (JsonTree.isEmpty(parameters)) {
+        if (JsonTreeAccessors.isEmpty(parameters)) {
             errors.required("parameters", "must contain at least one key/value pair");
         } else if (parameters.size() > MOST_PARAMETERS) {
             errors.tooLong("parameters", MOST_PARAMETERS);

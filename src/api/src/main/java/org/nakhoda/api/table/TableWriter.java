@@ -7,7 +7,7 @@ import java.io.StringWriter;
 import java.time.Instant;
 import java.util.List;
 import org.nakhoda.api.catalogue.Column;
-import org.nakhoda.api.catalogue.Columns;
+import org.nakhoda.api.catalogue.ColumnFactories;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.json.Json;
 import tools.jackson.core.JsonGenerator;
@@ -33,7 +33,7 @@ public final class TableWriter {
      * @param headers whether the column definitions are written; a watch sends them with its first event only
      */
     public TableWriter(ResourceType type, String apiVersion, IncludeObject include, boolean headers, Instant now) {
-        this.columns = type.columns().isEmpty() ? List.of(Columns.NAME, Columns.AGE) : type.columns();
+        this.columns = type.columns().isEmpty() ? List.of(ColumnFactories.NAME, ColumnFactories.AGE) : type.columns();
         this.apiVersion = apiVersion;
         this.include = include;
         this.headers = headers;
@@ -43,7 +43,7 @@ public final class TableWriter {
     /**
      * Writes a whole Table; the stream is flushed and stays open.
      */
-    public void write(OutputStream out, List<ObjectNode> objects, ListPosition position) {
+    public void write(OutputStream out, List<ObjectNode> objects, TableListMetadata position) {
         writeRows(out, objects.stream().map(this::row).toList(), position);
     }
 
@@ -57,7 +57,7 @@ public final class TableWriter {
     }
 
     /** @param rows results of {@link #row(ObjectNode)}; read once, so they may be produced while they are written */
-    public void writeRows(OutputStream out, Iterable<String> rows, ListPosition position) {
+    public void writeRows(OutputStream out, Iterable<String> rows, TableListMetadata position) {
         try (JsonGenerator json = Json.mapper().createGenerator(new NonClosingOutputStream(out))) {
             json.writeStartObject();
             json.writeStringProperty("kind", "Table");
@@ -75,7 +75,7 @@ public final class TableWriter {
         }
     }
 
-    private static void metadata(JsonGenerator json, ListPosition position) {
+    private static void metadata(JsonGenerator json, TableListMetadata position) {
         json.writeObjectPropertyStart("metadata");
         json.writeStringProperty("resourceVersion", position.revision().toString());
         if (position.continueToken() != null) {

@@ -9,8 +9,8 @@ import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.api.status.ErrorBudget;
 import org.nakhoda.api.status.StatusCause;
+import org.nakhoda.api.status.ValidationErrorLimit;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -21,7 +21,7 @@ public final class FieldErrors {
     private static final Pattern INDEX = Pattern.compile("\\[\\d+]");
 
     private final List<StatusCause> causes = new ArrayList<>();
-    private final ErrorBudget budget = new ErrorBudget();
+    private final ValidationErrorLimit budget = new ValidationErrorLimit();
 
     public void required(String field, String detail) {
         add("FieldValueRequired", field, detail.isEmpty() ? "Required value" : "Required value: " + detail);

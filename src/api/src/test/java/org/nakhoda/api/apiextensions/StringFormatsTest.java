@@ -60,15 +60,15 @@ class StringFormatsTest {
     @Test
     @Timeout(60)
     void a_duration_of_millions_of_digits_is_refused_unread() {
-        assertThatThrownBy(() -> FormattedDuration.parse("9".repeat(50_000_000) + "s"))
+        assertThatThrownBy(() -> DurationFormatParser.parse("9".repeat(50_000_000) + "s"))
                 .isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
     void durations_are_read_in_both_ways() {
-        assertThat(FormattedDuration.parse("-1.5s")).isEqualTo(Duration.ofMillis(-1500));
-        assertThat(FormattedDuration.parse("1h2m3s4ms")).isEqualTo(Duration.ofMillis(3_723_004));
-        assertThat(FormattedDuration.parse("0")).isEqualTo(Duration.ZERO);
-        assertThat(FormattedDuration.parse("2 weeks")).isEqualTo(Duration.ofDays(14));
+        assertThat(DurationFormatParser.parse("-1.5s")).isEqualTo(Duration.ofMillis(-1500));
+        assertThat(DurationFormatParser.parse("1h2m3s4ms")).isEqualTo(Duration.ofMillis(3_723_004));
+        assertThat(DurationFormatParser.parse("0")).isEqualTo(Duration.ZERO);
+        assertThat(DurationFormatParser.parse("2 weeks")).isEqualTo(Duration.ofDays(14));
     }
 }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.nakhoda.api.builtin.BuiltinCatalogue;
 import org.nakhoda.api.json.Yaml;
 import org.nakhoda.api.patch.MergePatch;
-import org.nakhoda.api.schema.SchemaConformance;
+import org.nakhoda.api.schema.SchemaConformanceResult;
 import org.nakhoda.api.status.StatusCause;
 import org.nakhoda.api.validation.FieldErrors;
 import tools.jackson.databind.JsonNode;
@@ -75,7 +75,7 @@ class KindTableTest {
     List<DynamicTest> eachKindHasAMinimalValidObjectThatIsCompleted() {
         return each((type, row) -> {
             ObjectNode object = object(row.path("valid"));
-            SchemaConformance conformance = SchemaConformance.check(type.schema(), object);
+            SchemaConformanceResult conformance = SchemaConformanceResult.check(type.schema(), object);
             assertThat(conformance.unknownFields()).isEmpty();
             assertThat(conformance.faults()).isEmpty();
             ObjectNode created = created(type, object);
@@ -90,7 +90,7 @@ class KindTableTest {
             ObjectNode again = created.deepCopy();
             type.strategy().setDefaults(again);
             assertThat(again).as("defaulting once more").isEqualTo(created);
-            assertThat(SchemaConformance.check(type.schema(), again).unknownFields())
+            assertThat(SchemaConformanceResult.check(type.schema(), again).unknownFields())
                     .isEmpty();
             ObjectNode updated = created.deepCopy();
             type.strategy().prepareForUpdate(updated, created);
@@ -107,7 +107,7 @@ class KindTableTest {
             List<String> missed = new ArrayList<>();
             row.path("faults").properties().forEach(fault -> {
                 ObjectNode object = patched(object(row.path("valid")), fault.getValue());
-                assertThat(SchemaConformance.check(type.schema(), object).faults())
+                assertThat(SchemaConformanceResult.check(type.schema(), object).faults())
                         .isEmpty();
                 ObjectNode created = created(type, object);
                 List<StatusCause> causes = causes(errors -> {

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.nakhoda.api.schema.BuiltinSchemas;
-import org.nakhoda.api.schema.SchemaConformance;
+import org.nakhoda.api.schema.SchemaConformanceResult;
 import org.nakhoda.api.validation.FieldErrors;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -47,7 +47,7 @@ class ZeroValueFieldsTest {
                 + "'volumeMounts':[{'name':'v','mountPath':'/v','readOnly':false,'subPath':''}],"
                 + "'securityContext':{'privileged':false,'runAsUser':0},'resources':{}}],"
                 + "'volumes':[{'name':'v','emptyDir':{'medium':''}}]}}");
-        SchemaConformance.check(BuiltinSchemas.of("io.k8s.api.core.v1.Pod"), pod);
+        SchemaConformanceResult.check(BuiltinSchemas.of("io.k8s.api.core.v1.Pod"), pod);
         assertThat(pod)
                 .isEqualTo(json("{'metadata':{},'spec':{'securityContext':{},'automountServiceAccountToken':false,"
                         + "'containers':[{'name':'c','env':[{'name':'A'}],"
@@ -59,14 +59,14 @@ class ZeroValueFieldsTest {
     @Test
     void emptyTextThatIsAChoiceIsKept() {
         ObjectNode claim = json("{'spec':{'storageClassName':'','volumeName':''}}");
-        SchemaConformance.check(BuiltinSchemas.of("io.k8s.api.core.v1.PersistentVolumeClaim"), claim);
+        SchemaConformanceResult.check(BuiltinSchemas.of("io.k8s.api.core.v1.PersistentVolumeClaim"), claim);
         assertThat(claim).isEqualTo(json("{'spec':{'storageClassName':'','resources':{}},'metadata':{},'status':{}}"));
     }
 
     @Test
     void whatAManagerAppliesIsKeptThoughItIsEmpty() {
         ObjectNode pod = json("{'spec':{'hostNetwork':false,'tolerations':[]}}");
-        SchemaConformance.checkApplied(BuiltinSchemas.of("io.k8s.api.core.v1.Pod"), pod);
+        SchemaConformanceResult.checkApplied(BuiltinSchemas.of("io.k8s.api.core.v1.Pod"), pod);
         assertThat(pod).isEqualTo(json("{'spec':{'hostNetwork':false,'tolerations':[]}}"));
     }
 

@@ -13,10 +13,10 @@ import org.nakhoda.api.json.Yaml;
 /** The functions that an expression may call, over a value of which nothing is known. */
 class CelLibrariesTest {
     private static final ExpressionCompiler LANGUAGE = ExpressionCompiler.over(
-            new DeclaredTypes(Yaml.parse("{type: object}"), false), Map.of("object", SimpleType.DYN));
+            new CrdSchemaCelTypes(Yaml.parse("{type: object}"), false), Map.of("object", SimpleType.DYN));
 
     private static Object value(String text) throws ExpressionCompiler.CompilationException {
-        Object object = DeclaredValues.of(Yaml.parse("{num: 3, s: text, l: [3, 1, 2], m: {a: 1, b: 2}}"));
+        Object object = CrdSchemaCelValues.of(Yaml.parse("{num: 3, s: text, l: [3, 1, 2], m: {a: 1, b: 2}}"));
         return LANGUAGE.compile("expression", text, SimpleType.BOOL).value(Map.of("object", object), new CostBudget());
     }
 
@@ -94,13 +94,13 @@ class CelLibrariesTest {
         FunctionLibrary own =
                 new FunctionLibrary().global("twice", SimpleType.INT, a -> 2 * (Long) a[0], SimpleType.INT);
         ExpressionCompiler language = ExpressionCompiler.over(
-                new DeclaredTypes(Yaml.parse("{type: object}"), false),
+                new CrdSchemaCelTypes(Yaml.parse("{type: object}"), false),
                 Map.of("object", SimpleType.DYN),
                 cel -> cel.addCompilerLibraries(own).addRuntimeLibraries(own));
         CostBudget cost = new CostBudget();
 
         Object value = language.compile("[twice(object.num)].sortBy(x, -x) + [1] == [6, 1]", tree -> tree)
-                .value(Map.of("object", DeclaredValues.of(Yaml.parse("{num: 3}"))), cost);
+                .value(Map.of("object", CrdSchemaCelValues.of(Yaml.parse("{num: 3}"))), cost);
 
         assertThat(value).isEqualTo(true);
         assertThat(cost.spent()).isPositive();

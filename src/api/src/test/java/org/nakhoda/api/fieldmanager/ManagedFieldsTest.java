@@ -6,7 +6,7 @@ import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.nakhoda.api.fieldmanager.FieldManager.Operation;
+import org.nakhoda.api.fieldmanager.ManagerIdentity.Operation;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.json.Yaml;
 import org.nakhoda.api.schema.BuiltinSchemas;
@@ -21,15 +21,15 @@ class ManagedFieldsTest {
     @Test
     void a_writer_takes_what_it_changes_and_others_keep_the_rest() {
         ObjectNode before = tree("{spec: {nodeName: a, hostname: h}}");
-        ManagedFields managed = UpdateTracker.created(POD, before, updater("one"), EARLIER);
+        ManagedFields managed = ManagedFieldsUpdateTracker.created(POD, before, updater("one"), EARLIER);
 
-        ManagedFields after = UpdateTracker.updated(
+        ManagedFields after = ManagedFieldsUpdateTracker.updated(
                 POD,
                 before,
                 tree("{spec: {nodeName: b, hostname: h, subdomain: s}}"),
                 managed,
                 updater("two"),
-                ManagerVersions.ONE,
+                KindVersionConversions.ONE,
                 NOW);
 
         assertThat(paths(after, "one")).isEqualTo(".spec.hostname");
@@ -41,10 +41,10 @@ class ManagedFieldsTest {
     @Test
     void what_is_gone_is_nobodys_and_who_only_removes_is_not_noted() {
         ObjectNode before = tree("{metadata: {labels: {a: b}}, spec: {hostname: h}}");
-        ManagedFields managed = UpdateTracker.created(POD, before, updater("one"), EARLIER);
+        ManagedFields managed = ManagedFieldsUpdateTracker.created(POD, before, updater("one"), EARLIER);
 
-        ManagedFields after = UpdateTracker.updated(
-                POD, before, tree("{spec: {hostname: h}}"), managed, updater("two"), ManagerVersions.ONE, NOW);
+        ManagedFields after = ManagedFieldsUpdateTracker.updated(
+                POD, before, tree("{spec: {hostname: h}}"), managed, updater("two"), KindVersionConversions.ONE, NOW);
 
         assertThat(paths(after, "one")).isEqualTo(".spec.hostname");
         assertThat(after.find(updater("two"))).isEmpty();
@@ -53,10 +53,10 @@ class ManagedFieldsTest {
     @Test
     void a_change_of_nothing_leaves_the_managers_as_they_are() {
         ObjectNode object = tree("{spec: {hostname: h}}");
-        ManagedFields managed = UpdateTracker.created(POD, object, updater("one"), EARLIER);
+        ManagedFields managed = ManagedFieldsUpdateTracker.created(POD, object, updater("one"), EARLIER);
 
-        assertThat(UpdateTracker.updated(
-                        POD, object, object.deepCopy(), managed, updater("two"), ManagerVersions.ONE, NOW))
+        assertThat(ManagedFieldsUpdateTracker.updated(
+                        POD, object, object.deepCopy(), managed, updater("two"), KindVersionConversions.ONE, NOW))
                 .isSameAs(managed);
     }
 
@@ -64,11 +64,11 @@ class ManagedFieldsTest {
     void versions_and_subresources_tell_updaters_apart_and_only_subresources_those_that_apply() {
         FieldSet fields = FieldSet.parse(Json.parse("{\"f:a\":{}}"));
         ManagedFields managed = ManagedFields.NONE
-                .with(new FieldManager("m", Operation.UPDATE, "v1", ""), "", fields)
-                .with(new FieldManager("m", Operation.UPDATE, "v2", ""), "", fields)
-                .with(new FieldManager("m", Operation.UPDATE, "v1", "status"), "", fields)
-                .with(new FieldManager("m", Operation.APPLY, "v1", ""), "", fields)
-                .with(new FieldManager("m", Operation.APPLY, "v2", ""), "", fields);
+                .with(new ManagerIdentity("m", Operation.UPDATE, "v1", ""), "", fields)
+                .with(new ManagerIdentity("m", Operation.UPDATE, "v2", ""), "", fields)
+                .with(new ManagerIdentity("m", Operation.UPDATE, "v1", "status"), "", fields)
+                .with(new ManagerIdentity("m", Operation.APPLY, "v1", ""), "", fields)
+                .with(new ManagerIdentity("m", Operation.APPLY, "v2", ""), "", fields);
 
         assertThat(managed.entries()).hasSize(4);
         assertThat(managed.entries().get(3).manager().apiVersion()).isEqualTo("v2");
@@ -78,9 +78,9 @@ class ManagedFieldsTest {
     void what_is_written_is_read_again_and_stands_in_order() {
         FieldSet fields = FieldSet.parse(Json.parse("{\"f:a\":{\".\":{},\"f:b\":{}}}"));
         ManagedFields managed = ManagedFields.NONE
-                .with(new FieldManager("b", Operation.UPDATE, "v1", "status"), "2026-01-01T00:00:01Z", fields)
-                .with(new FieldManager("a", Operation.UPDATE, "v1", ""), "2026-01-01T00:00:02Z", fields)
-                .with(new FieldManager("c", Operation.APPLY, "v1", ""), "2026-01-01T00:00:03Z", fields);
+                .with(new ManagerIdentity("b", Operation.UPDATE, "v1", "status"), "2026-01-01T00:00:01Z", fields)
+                .with(new ManagerIdentity("a", Operation.UPDATE, "v1", ""), "2026-01-01T00:00:02Z", fields)
+                .with(new ManagerIdentity("c", Operation.APPLY, "v1", ""), "2026-01-01T00:00:03Z", fields);
 
         String json = managed.toJson().toString();
 
@@ -120,7 +120,9 @@ class ManagedFieldsTest {
                     FieldSet.parse(Json.parse("{\"f:f" + i + "\":{}}")));
         }
         managed = managed.with(
-                new FieldManager("applier", Operation.APPLY, "v1", ""), "", FieldSet.parse(Json.parse("{\"f:a\":{}}")));
+                new ManagerIdentity("applier", Operation.APPLY, "v1", ""),
+                "",
+                FieldSet.parse(Json.parse("{\"f:a\":{}}")));
 
         ManagedFields capped = managed.capped();
 
@@ -132,8 +134,8 @@ class ManagedFieldsTest {
         assertThat(capped.capped()).isSameAs(capped);
     }
 
-    private static FieldManager updater(String name) {
-        return new FieldManager(name, Operation.UPDATE, "v1", "");
+    private static ManagerIdentity updater(String name) {
+        return new ManagerIdentity(name, Operation.UPDATE, "v1", "");
     }
 
     private static String paths(ManagedFields managed, String updater) {

@@ -7,22 +7,22 @@ import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.nakhoda.api.fieldmanager.FieldManager.Operation;
+import org.nakhoda.api.fieldmanager.ManagerIdentity.Operation;
 import org.nakhoda.api.fieldmanager.ServerSideApply.Applied;
 import org.nakhoda.api.fieldmanager.ServerSideApply.Conflicts;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.json.Yaml;
 import org.nakhoda.api.schema.BuiltinSchemas;
 import org.nakhoda.api.schema.Schema;
-import org.nakhoda.api.schema.SchemaConformance;
+import org.nakhoda.api.schema.SchemaConformanceResult;
 import tools.jackson.databind.node.ObjectNode;
 
 class ServerSideApplyTest {
     private static final Schema POD = BuiltinSchemas.of("io.k8s.api.core.v1.Pod");
     private static final Instant EARLIER = Instant.parse("2026-01-01T00:00:00Z");
     private static final Instant NOW = Instant.parse("2026-01-01T00:01:00Z");
-    private static final FieldManager ONE = new FieldManager("one", Operation.APPLY, "v1", "");
-    private static final FieldManager TWO = new FieldManager("two", Operation.UPDATE, "v1", "");
+    private static final ManagerIdentity ONE = new ManagerIdentity("one", Operation.APPLY, "v1", "");
+    private static final ManagerIdentity TWO = new ManagerIdentity("two", Operation.UPDATE, "v1", "");
 
     @ParameterizedTest
     @CsvSource(
@@ -88,9 +88,9 @@ class ServerSideApplyTest {
     @Test
     void conflicts_name_manager_and_field_and_change_nothing() {
         ObjectNode live = tree("{spec: {nodeName: a, hostname: h}}");
-        ManagedFields managed = UpdateTracker.created(POD, live, TWO, EARLIER);
+        ManagedFields managed = ManagedFieldsUpdateTracker.created(POD, live, TWO, EARLIER);
 
-        ServerSideApply.Outcome refused = new ServerSideApply(POD, ManagerVersions.ONE, ONE, false, NOW)
+        ServerSideApply.Outcome refused = new ServerSideApply(POD, KindVersionConversions.ONE, ONE, false, NOW)
                 .apply(live, tree("{spec: {nodeName: b, hostname: h, subdomain: s}}"), managed);
 
         assertThat(((Conflicts) refused).list()).containsExactly(new ServerSideApply.Conflict(TWO, ".spec.nodeName"));
@@ -100,9 +100,9 @@ class ServerSideApplyTest {
     @Test
     void force_takes_fields_over_and_what_is_stated_alike_is_shared() {
         ObjectNode live = tree("{spec: {nodeName: a, hostname: h}}");
-        ManagedFields managed = UpdateTracker.created(POD, live, TWO, EARLIER);
+        ManagedFields managed = ManagedFieldsUpdateTracker.created(POD, live, TWO, EARLIER);
 
-        Applied forced = (Applied) new ServerSideApply(POD, ManagerVersions.ONE, ONE, true, NOW)
+        Applied forced = (Applied) new ServerSideApply(POD, KindVersionConversions.ONE, ONE, true, NOW)
                 .apply(live, tree("{spec: {nodeName: b, hostname: h}}"), managed);
 
         assertThat(forced.object()).isEqualTo(stored("{spec: {nodeName: b, hostname: h}}"));
@@ -115,10 +115,10 @@ class ServerSideApplyTest {
     @Test
     void applying_the_same_in_another_order_keeps_time_and_text() {
         ObjectNode live = tree("{metadata: {labels: {a: b, c: d}}}");
-        Applied first = (Applied) new ServerSideApply(POD, ManagerVersions.ONE, ONE, false, EARLIER)
+        Applied first = (Applied) new ServerSideApply(POD, KindVersionConversions.ONE, ONE, false, EARLIER)
                 .apply(live, tree("{metadata: {labels: {a: b, c: d}}}"), somebodys());
 
-        Applied again = (Applied) new ServerSideApply(POD, ManagerVersions.ONE, ONE, false, NOW)
+        Applied again = (Applied) new ServerSideApply(POD, KindVersionConversions.ONE, ONE, false, NOW)
                 .apply(first.object(), tree("{metadata: {labels: {c: d, a: b}}}"), first.managed());
 
         assertThat(again.managed().toJson().toString())
@@ -156,13 +156,13 @@ class ServerSideApplyTest {
 
     private static ManagedFields somebodys() {
         return ManagedFields.NONE.with(
-                new FieldManager("somebody", Operation.UPDATE, "v1", ""),
+                new ManagerIdentity("somebody", Operation.UPDATE, "v1", ""),
                 "",
                 FieldSet.parse(Json.parse("{\"f:x\":{}}")));
     }
 
     private static Applied apply(ObjectNode live, String configuration, ManagedFields managed) {
-        return (Applied) new ServerSideApply(POD, ManagerVersions.ONE, ONE, false, NOW)
+        return (Applied) new ServerSideApply(POD, KindVersionConversions.ONE, ONE, false, NOW)
                 .apply(live, tree(configuration), managed);
     }
 
@@ -175,7 +175,7 @@ class ServerSideApplyTest {
 
     private static ObjectNode stored(String yaml) {
         ObjectNode object = tree(yaml);
-        SchemaConformance.check(POD, object);
+        SchemaConformanceResult.check(POD, object);
         return object;
     }
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.schema.BuiltinSchemas;
-import org.nakhoda.api.schema.SchemaConformance;
+import org.nakhoda.api.schema.SchemaConformanceResult;
 import tools.jackson.databind.node.ObjectNode;
 
 class ProtobufDecoderTest {
@@ -140,8 +140,8 @@ class ProtobufDecoderTest {
                        'env': [{'name': 'E', 'valueFrom': {
                          'secretKeyRef': {'name': 's', 'key': 'k', 'optional': false}}}]}]}}},
                  'status': {}}""");
-        SchemaConformance conformance =
-                SchemaConformance.check(BuiltinSchemas.of("io.k8s.api.apps.v1.Deployment"), decoded);
+        SchemaConformanceResult conformance =
+                SchemaConformanceResult.check(BuiltinSchemas.of("io.k8s.api.apps.v1.Deployment"), decoded);
         assertThat(conformance.readable()).isTrue();
         assertThat(conformance.unknownFields()).isEmpty();
     }

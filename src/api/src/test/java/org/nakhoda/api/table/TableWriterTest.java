@@ -31,7 +31,7 @@ class TableWriterTest {
             ResourceType type,
             IncludeObject include,
             boolean headers,
-            ListPosition position,
+            TableListMetadata position,
             List<ObjectNode> objects) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         new TableWriter(type, "meta.k8s.io/v1", include, headers, NOW).write(out, objects, position);
@@ -44,7 +44,7 @@ class TableWriterTest {
                 CONFIG_MAP,
                 IncludeObject.METADATA,
                 true,
-                new ListPosition(new Revision(7), "next", 3L),
+                new TableListMetadata(new Revision(7), "next", 3L),
                 List.of(configMap("one"), configMap("two")));
         assertThat(table.path("kind").asString()).isEqualTo("Table");
         assertThat(table.path("apiVersion").asString()).isEqualTo("meta.k8s.io/v1");
@@ -65,7 +65,7 @@ class TableWriterTest {
 
     @Test
     void aRowCarriesAsMuchOfTheObjectAsIsAskedFor() {
-        ListPosition position = ListPosition.complete(new Revision(1));
+        TableListMetadata position = TableListMetadata.complete(new Revision(1));
         ObjectNode object = configMap("one");
         assertThat(table(CONFIG_MAP, IncludeObject.NONE, true, position, List.of(object))
                         .path("rows")
@@ -85,7 +85,7 @@ class TableWriterTest {
                 CONFIG_MAP,
                 IncludeObject.METADATA,
                 false,
-                ListPosition.complete(new Revision(1)),
+                TableListMetadata.complete(new Revision(1)),
                 List.of(configMap("one")));
         assertThat(table.path("columnDefinitions")).isEmpty();
         assertThat(table.path("rows")).hasSize(1);
@@ -98,7 +98,7 @@ class TableWriterTest {
                     type,
                     IncludeObject.METADATA,
                     true,
-                    ListPosition.complete(new Revision(1)),
+                    TableListMetadata.complete(new Revision(1)),
                     List.of(Json.object(), (ObjectNode) Json.parse("{\"metadata\":{\"name\":\"x\"}}")));
             int columns = table.path("columnDefinitions").size();
             assertThat(columns).as(type.toString()).isPositive();
@@ -117,7 +117,8 @@ class TableWriterTest {
         for (int i = 0; i < 5_000; i++) {
             many.add(configMap("c" + i));
         }
-        JsonNode table = table(CONFIG_MAP, IncludeObject.METADATA, true, ListPosition.complete(new Revision(1)), many);
+        JsonNode table =
+                table(CONFIG_MAP, IncludeObject.METADATA, true, TableListMetadata.complete(new Revision(1)), many);
         assertThat(table.path("rows")).hasSize(5_000);
     }
 

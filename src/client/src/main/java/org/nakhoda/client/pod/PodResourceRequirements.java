@@ -10,8 +10,8 @@ import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.nakhoda.api.pod.PodResources;
-import org.nakhoda.api.pod.PodResources.InitContainer;
+import org.nakhoda.api.pod.EffectivePodResources;
+import org.nakhoda.api.pod.EffectivePodResources.InitContainer;
 import org.nakhoda.api.pod.Requirements;
 import org.nakhoda.api.pod.ResizableRequirements;
 
@@ -22,17 +22,17 @@ public final class PodResourceRequirements {
     private PodResourceRequirements() {}
 
     /** With what the node has said about a resize. */
-    public static PodResources of(Pod pod) {
+    public static EffectivePodResources of(Pod pod) {
         return of(pod.getSpec(), pod.getStatus() == null ? NO_STATUS : pod.getStatus());
     }
 
     /** By the specification alone, as a node takes a pod that is new to it. */
-    public static PodResources of(PodSpec spec) {
+    public static EffectivePodResources of(PodSpec spec) {
         return of(spec, NO_STATUS);
     }
 
-    private static PodResources of(PodSpec spec, PodStatus status) {
-        return new PodResources(
+    private static EffectivePodResources of(PodSpec spec, PodStatus status) {
+        return new EffectivePodResources(
                 spec.getContainers().stream()
                         .map(container -> ofContainer(container, status.getContainerStatuses()))
                         .toList(),

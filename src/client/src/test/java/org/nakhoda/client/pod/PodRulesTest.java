@@ -21,7 +21,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.json.Yaml;
 import org.nakhoda.api.meta.GroupResource;
-import org.nakhoda.api.pod.PodResources;
+import org.nakhoda.api.pod.EffectivePodResources;
 import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.api.quantity.ResourceList;
 import org.nakhoda.api.quota.QuotaEvaluators;
@@ -43,7 +43,8 @@ class PodRulesTest {
                 pod.set("status", expected.path("status"));
             }
             String name = expected.path("name").asString();
-            tests.add(DynamicTest.dynamicTest(name + ", as JSON", () -> holds(PodResources.of(pod), expected)));
+            tests.add(
+                    DynamicTest.dynamicTest(name + ", as JSON", () -> holds(EffectivePodResources.of(pod), expected)));
             tests.add(DynamicTest.dynamicTest(
                     name + ", typed", () -> holds(PodResourceRequirements.of(typed(pod)), expected)));
             tests.add(DynamicTest.dynamicTest(name + ", against a quota", () -> isCharged(pod, expected)));
@@ -61,7 +62,7 @@ class PodRulesTest {
         return ClientSerialization.reader(Pod.class).apply(Json.bytes(pod));
     }
 
-    private static void holds(PodResources pod, JsonNode expected) {
+    private static void holds(EffectivePodResources pod, JsonNode expected) {
         ResourceList limits = ResourceList.of(expected.path("limits"));
         Set<String> bounded = new TreeSet<>();
         expected.path("bounded").forEach(resource -> bounded.add(resource.asString()));

@@ -11,7 +11,7 @@ import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.nakhoda.api.apiextensions.FormattedDuration;
+import org.nakhoda.api.apiextensions.DurationFormatParser;
 import org.nakhoda.api.json.Yaml;
 import org.nakhoda.api.json.YamlException;
 import org.nakhoda.config.encryption.EncryptionConfiguration.Rule;
@@ -135,7 +135,7 @@ final class ConfigurationReader {
 
     private static Optional<Duration> positive(String text) {
         try {
-            return Optional.of(FormattedDuration.parse(text)).filter(duration -> duration.toNanos() > 0);
+            return Optional.of(DurationFormatParser.parse(text)).filter(duration -> duration.toNanos() > 0);
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }

@@ -14,7 +14,7 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.nakhoda.api.networking.DnsPolicyMode;
+import org.nakhoda.api.networking.DnsNetworkPolicyMode;
 import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.config.datadir.PrivateFiles;
 import org.nakhoda.config.settings.AuditSettings;
@@ -129,7 +129,7 @@ public final class SettingsFile {
             case NETWORK -> s.network();
             case NETWORK_POLICIES -> Boolean.toString(s.networkPolicies());
             case DNS_EGRESS_POLICY ->
-                s.dnsEgressPolicy().map(DnsPolicyMode::text).orElse("");
+                s.dnsEgressPolicy().map(DnsNetworkPolicyMode::text).orElse("");
             case DNS_UPSTREAMS -> s.dns().upstreamsText();
             case DNS_STUB_DOMAINS -> joined(s.dns().stubDomains());
             case DNS_HOSTS -> joined(s.dns().hosts());

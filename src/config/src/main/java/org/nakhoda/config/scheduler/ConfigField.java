@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
-import org.nakhoda.api.apiextensions.FormattedDuration;
+import org.nakhoda.api.apiextensions.DurationFormatParser;
 import org.nakhoda.api.schema.Schema;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
@@ -92,7 +92,7 @@ record ConfigField(JsonNode value, String path, List<String> faults) {
 
     Duration duration(Duration absent) {
         try {
-            Duration duration = isSet() ? FormattedDuration.parse(value.asString("")) : Duration.ZERO;
+            Duration duration = isSet() ? DurationFormatParser.parse(value.asString("")) : Duration.ZERO;
             if (!duration.isNegative()) {
                 return duration.isZero() ? absent : duration;
             }

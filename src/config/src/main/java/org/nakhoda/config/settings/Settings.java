@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.nakhoda.api.net.IpRange;
-import org.nakhoda.api.networking.DnsPolicyMode;
+import org.nakhoda.api.networking.DnsNetworkPolicyMode;
 
 /**
  * The configuration of a cluster's processes on one machine, checked. The launcher resolves it (flags before environment
@@ -42,7 +42,7 @@ public record Settings(
         List<IpRange> serviceCidrs,
         String network,
         boolean networkPolicies,
-        Optional<DnsPolicyMode> dnsEgressPolicy,
+        Optional<DnsNetworkPolicyMode> dnsEgressPolicy,
         DnsSettings dns,
         PortRange nodePortRange,
         List<IpRange> nodePortAddresses,

@@ -15,10 +15,10 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.nakhoda.api.apiextensions.FormattedDuration;
+import org.nakhoda.api.apiextensions.DurationFormatParser;
 import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.api.net.IpRange;
-import org.nakhoda.api.networking.DnsPolicyMode;
+import org.nakhoda.api.networking.DnsNetworkPolicyMode;
 import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.api.validation.AddressValidation;
 import org.nakhoda.api.validation.NameValidation;
@@ -72,7 +72,8 @@ final class SettingsReader {
                 flag(Setting.NETWORK_POLICIES),
                 text(Setting.DNS_EGRESS_POLICY).isEmpty()
                         ? Optional.empty()
-                        : Optional.of(choice(Setting.DNS_EGRESS_POLICY, DnsPolicyMode.values(), DnsPolicyMode::text)),
+                        : Optional.of(choice(
+                                Setting.DNS_EGRESS_POLICY, DnsNetworkPolicyMode.values(), DnsNetworkPolicyMode::text)),
                 DnsSettings.read(this, faults),
                 portRange(),
                 networks.nodePorts(text(Setting.NODE_PORT_ADDRESSES), addresses),
@@ -121,7 +122,7 @@ final class SettingsReader {
 
     Duration duration(Setting setting) {
         try {
-            long millis = FormattedDuration.parse(text(setting)).toMillis();
+            long millis = DurationFormatParser.parse(text(setting)).toMillis();
             if (millis > 0) {
                 return Duration.ofMillis(millis);
             }

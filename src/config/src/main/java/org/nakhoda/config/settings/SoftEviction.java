@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.nakhoda.api.apiextensions.FormattedDuration;
+import org.nakhoda.api.apiextensions.DurationFormatParser;
 import org.nakhoda.config.settings.NodeSettings.Signal;
 import org.nakhoda.config.settings.NodeSettings.Threshold;
 
@@ -53,7 +53,7 @@ public record SoftEviction(
     /** In whole seconds: the node looks only every ten. */
     private static Optional<Duration> period(String text) {
         try {
-            return Optional.of(FormattedDuration.parse(text).toMillis())
+            return Optional.of(DurationFormatParser.parse(text).toMillis())
                     .filter(millis -> millis >= 0)
                     .map(millis -> Duration.ofSeconds(millis / 1000));
         } catch (IllegalArgumentException e) {

@@ -9,7 +9,7 @@ import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.json.Yaml;
 import org.nakhoda.api.json.YamlException;
 import org.nakhoda.api.revocation.CertificateId;
@@ -55,8 +55,8 @@ public final class CertificateFile {
             }
             List<X509Certificate> found = new ArrayList<>();
             for (JsonNode user : Yaml.parse(text).path("users")) {
-                String data = JsonTree.text(user, "user", "client-certificate-data");
-                String path = JsonTree.text(user, "user", "client-certificate");
+                String data = JsonTreeAccessors.text(user, "user", "client-certificate-data");
+                String path = JsonTreeAccessors.text(user, "user", "client-certificate");
                 if (!data.isEmpty()) {
                     found.add(Pem.certificate(Pem.ofField(data)));
                 } else if (!path.isEmpty()) {

@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 import org.nakhoda.api.revocation.CertificateId;
 import org.nakhoda.api.revocation.IssuedCertificate;
 import org.nakhoda.api.revocation.Revocation;
-import org.nakhoda.api.text.Printable;
+import org.nakhoda.api.text.ControlCharacterSanitizer;
 import org.nakhoda.api.x509.Pem;
 import org.nakhoda.config.datadir.DataDirectoryLayout;
 import org.nakhoda.config.settings.Settings;
@@ -77,7 +77,7 @@ public final class CertificateOperations {
         boolean known = api.inventory().stream().anyMatch(entry -> entry.user().equals(user));
         replaceOwn(id -> id.user().equals(user));
         revoke(Revocation.ofUser(user, reason));
-        out.println("Revoked the certificates issued to " + Printable.line(user) + " until now.");
+        out.println("Revoked the certificates issued to " + ControlCharacterSanitizer.line(user) + " until now.");
         if (!known) {
             out.println(
                     "The inventory has none of this user. That is normal for certificates from an earlier release; otherwise check the name.");

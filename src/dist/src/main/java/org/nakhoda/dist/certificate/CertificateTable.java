@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import org.nakhoda.api.revocation.CertificateId;
 import org.nakhoda.api.revocation.IssuedCertificate;
 import org.nakhoda.api.revocation.Revocation;
-import org.nakhoda.api.text.Printable;
+import org.nakhoda.api.text.ControlCharacterSanitizer;
 
 /** The text of {@code nakhoda certificate list}. */
 final class CertificateTable implements Revocation.Lookup {
@@ -81,7 +81,7 @@ final class CertificateTable implements Revocation.Lookup {
 
     private static String aligned(List<List<String>> cells) {
         List<List<String>> rows = cells.stream()
-                .map(row -> row.stream().map(Printable::line).toList())
+                .map(row -> row.stream().map(ControlCharacterSanitizer::line).toList())
                 .toList();
         int[] widths = new int[rows.get(0).size()];
         rows.forEach(

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.nakhoda.api.catalogue.Columns;
+import org.nakhoda.api.catalogue.ColumnFactories;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.revocation.IssuedCertificate;
 import org.nakhoda.api.revocation.IssuedCertificateKind;
@@ -67,7 +67,7 @@ public final class RevocationApi {
         if (response.code() != CONFLICT) {
             require(response);
         } else if (revocation.path("spec").has("user")) {
-            require(send("PUT", RevocationKind.PATH + "/" + Columns.name(revocation), Optional.of(revocation)));
+            require(send("PUT", RevocationKind.PATH + "/" + ColumnFactories.name(revocation), Optional.of(revocation)));
         } else if (revocation.path("spec").has("expiresAt")) {
             extend(Revocation.read(revocation));
         }

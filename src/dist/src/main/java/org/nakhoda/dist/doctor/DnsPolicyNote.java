@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.nakhoda.api.networking.DnsPolicyMode;
+import org.nakhoda.api.networking.DnsNetworkPolicyMode;
 import org.nakhoda.client.connect.ClientConfiguration;
 import org.nakhoda.config.datadir.DataDirectoryLayout;
 import org.nakhoda.config.settings.Setting;
@@ -35,7 +35,12 @@ final class DnsPolicyNote {
                 : ClientConfiguration.byKubeconfig(layout.adminKubeconfig());
         try (KubernetesClient client = connection.open()) {
             // nodes may list namespaces, but not get one
-            return client.namespaces().withField("metadata.name", DnsPolicyMode.NAMESPACE).list().getItems().stream()
+            return client
+                    .namespaces()
+                    .withField("metadata.name", DnsNetworkPolicyMode.NAMESPACE)
+                    .list()
+                    .getItems()
+                    .stream()
                     .findFirst()
                     .flatMap(DnsPolicyNote::of);
         } catch (KubernetesClientException e) {
@@ -44,11 +49,11 @@ final class DnsPolicyNote {
     }
 
     static Optional<String> of(Namespace system) {
-        return DnsPolicyMode.of(system.getMetadata().getAnnotations()) == DnsPolicyMode.ENFORCE
+        return DnsNetworkPolicyMode.of(system.getMetadata().getAnnotations()) == DnsNetworkPolicyMode.ENFORCE
                 ? Optional.empty()
                 : Optional.of(
                         "Egress NetworkPolicies do not apply to cluster DNS, so isolated pods can send data out in DNS queries."
                                 + " Allow port 53 to kube-system's pods with the label k8s-app=kube-dns in the policies that need it, then start a master with "
-                                + Setting.DNS_EGRESS_POLICY.key() + "=" + DnsPolicyMode.ENFORCE.text() + ".");
+                                + Setting.DNS_EGRESS_POLICY.key() + "=" + DnsNetworkPolicyMode.ENFORCE.text() + ".");
     }
 }

@@ -3,7 +3,7 @@ package org.nakhoda.dist.output;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import org.nakhoda.api.text.Printable;
+import org.nakhoda.api.text.ControlCharacterSanitizer;
 
 /** A stream that escapes control characters, so that no command passes a tenant's or a node's escape sequences to the terminal. */
 public final class EscapingPrintStream extends PrintStream {
@@ -27,7 +27,7 @@ public final class EscapingPrintStream extends PrintStream {
         @Override
         public void write(byte[] bytes, int offset, int length) {
             String text = new String(bytes, offset, length, StandardCharsets.UTF_8);
-            target.writeBytes(Printable.escaped(text).getBytes(StandardCharsets.UTF_8));
+            target.writeBytes(ControlCharacterSanitizer.escaped(text).getBytes(StandardCharsets.UTF_8));
         }
 
         @Override

@@ -4,7 +4,7 @@ import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
-import org.nakhoda.api.text.Printable;
+import org.nakhoda.api.text.ControlCharacterSanitizer;
 
 /**
  * The log format of the master, the agent and the supervisor. Only the first line of a record starts in the first column, so text in a message
@@ -20,6 +20,7 @@ public final class LogFormatter extends SimpleFormatter {
 
     @Override
     public String format(LogRecord record) {
-        return Printable.escaped(super.format(record).stripTrailing()).replace("\n", "\n    ") + "\n";
+        return ControlCharacterSanitizer.escaped(super.format(record).stripTrailing())
+                        .replace("\n", "\n    ") + "\n";
     }
 }

@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.Callable;
-import org.nakhoda.api.text.Printable;
+import org.nakhoda.api.text.ControlCharacterSanitizer;
 import org.nakhoda.host.join.MasterJoiner;
 
 /**
@@ -83,7 +83,7 @@ public final class ProgressReporter implements MasterJoiner.Report, AutoCloseabl
         synchronized (lock) {
             current = null;
             eraseLocked();
-            out.println(Printable.escaped(stamp() + name + (remark.isEmpty() ? "" : ": " + remark)));
+            out.println(ControlCharacterSanitizer.escaped(stamp() + name + (remark.isEmpty() ? "" : ": " + remark)));
             out.flush();
         }
     }
@@ -93,7 +93,7 @@ public final class ProgressReporter implements MasterJoiner.Report, AutoCloseabl
     public void say(String line) {
         synchronized (lock) {
             eraseLocked();
-            out.println(Printable.escaped(line));
+            out.println(ControlCharacterSanitizer.escaped(line));
             paintLocked();
         }
     }
@@ -120,7 +120,7 @@ public final class ProgressReporter implements MasterJoiner.Report, AutoCloseabl
                 if (terminal) {
                     paintLocked();
                 } else if (due) {
-                    out.println(stamp() + Printable.line(current) + " ...");
+                    out.println(stamp() + ControlCharacterSanitizer.line(current) + " ...");
                     out.flush();
                     lastLine = System.nanoTime();
                 }
@@ -131,7 +131,7 @@ public final class ProgressReporter implements MasterJoiner.Report, AutoCloseabl
     @GuardedBy("lock")
     private void paintLocked() {
         if (terminal && current != null && !closed) {
-            String line = stamp() + Printable.line(current) + " ...";
+            String line = stamp() + ControlCharacterSanitizer.line(current) + " ...";
             out.print(ERASE_LINE + (line.length() > LIVE ? line.substring(0, LIVE - 3) + "..." : line));
             out.flush();
         }

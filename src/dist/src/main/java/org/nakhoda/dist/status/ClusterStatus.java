@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.api.text.Printable;
+import org.nakhoda.api.text.ControlCharacterSanitizer;
 import org.nakhoda.config.datadir.DataDirectoryLayout;
 import org.nakhoda.config.resolver.SettingsFile;
 import org.nakhoda.config.settings.Settings;
@@ -77,7 +77,8 @@ public record ClusterStatus(boolean started, List<Component> components, List<St
                     c.process().isPresent() ? c.residentMiB() + " MiB" : "-",
                     c.health()));
         }
-        remarks.forEach(remark -> text.append(Printable.line(remark)).append('\n'));
+        remarks.forEach(
+                remark -> text.append(ControlCharacterSanitizer.line(remark)).append('\n'));
         return text.toString();
     }
 

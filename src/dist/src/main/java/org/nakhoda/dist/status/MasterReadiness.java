@@ -3,7 +3,7 @@ package org.nakhoda.dist.status;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.nakhoda.api.text.Printable;
+import org.nakhoda.api.text.ControlCharacterSanitizer;
 import org.nakhoda.dist.apiclient.LauncherApiClient;
 import org.nakhoda.dist.status.ReadinessWaiter.Observation;
 
@@ -42,7 +42,7 @@ public final class MasterReadiness implements ReadinessWaiter.Probe {
         }
         String reasons =
                 response.message().orElseGet(() -> failures(response.body()).collect(Collectors.joining("; ")));
-        return reasons.isEmpty() ? "not ready" : "not ready: " + Printable.line(reasons);
+        return reasons.isEmpty() ? "not ready" : "not ready: " + ControlCharacterSanitizer.line(reasons);
     }
 
     private static Stream<String> failures(String report) {

@@ -7,7 +7,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import org.nakhoda.api.text.Printable;
+import org.nakhoda.api.text.ControlCharacterSanitizer;
 import org.nakhoda.dist.process.ProcessSpec;
 import org.nakhoda.host.process.PidFile;
 import org.nakhoda.host.process.ProcessRef;
@@ -104,7 +104,10 @@ final class SupervisedProcess implements Runnable {
     private void sayInLog(String line) {
         try {
             Files.writeString(
-                    spec.log(), Printable.line(line) + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+                    spec.log(),
+                    ControlCharacterSanitizer.line(line) + "\n",
+                    StandardOpenOption.CREATE,
+                    StandardOpenOption.APPEND);
         } catch (IOException e) {
             LOG.warn("Failed to write {}: {}", spec.log(), e.getMessage());
         }

@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Optional;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.scheduling.PodSchedulingKind;
 import org.nakhoda.api.scheduling.WhatIfKind;
@@ -47,15 +47,16 @@ public final class SchedulerQueries {
     public String whatIf(ObjectNode spec) throws UserErrorException, InterruptedException {
         ObjectNode question = Json.object().set("spec", spec);
         question.putObject("metadata").put("generateName", "asked-");
-        String path = WhatIfKind.PATH + "/" + JsonTree.text(ask("POST", WhatIfKind.PATH, question), "metadata", "name");
+        String path = WhatIfKind.PATH + "/"
+                + JsonTreeAccessors.text(ask("POST", WhatIfKind.PATH, question), "metadata", "name");
         try {
             long begin = System.nanoTime();
             while (System.nanoTime() - begin < TIMEOUT.toNanos()) {
                 JsonNode status = ask("GET", path, null).path("status");
-                if (JsonTree.text(status, "phase").equals(WhatIfKind.FAILED)) {
-                    throw new UserErrorException(JsonTree.text(status, "message"));
+                if (JsonTreeAccessors.text(status, "phase").equals(WhatIfKind.FAILED)) {
+                    throw new UserErrorException(JsonTreeAccessors.text(status, "message"));
                 }
-                if (JsonTree.text(status, "phase").equals(WhatIfKind.ANSWERED)) {
+                if (JsonTreeAccessors.text(status, "phase").equals(WhatIfKind.ANSWERED)) {
                     return WhatIfText.of(status);
                 }
                 Thread.sleep(PAUSE_MILLIS);

@@ -3,8 +3,8 @@ package org.nakhoda.dist.why;
 import java.util.List;
 import java.util.Locale;
 import java.util.StringJoiner;
-import org.nakhoda.api.catalogue.JsonTree;
-import org.nakhoda.api.text.Printable;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
+import org.nakhoda.api.text.ControlCharacterSanitizer;
 import tools.jackson.databind.JsonNode;
 
 /** The status of a WhatIf in sentences. */
@@ -18,7 +18,7 @@ final class WhatIfText {
         StringJoiner summary = new StringJoiner(", ", "", ". Nothing was changed.\n");
         long all = 0;
         for (int i = 0; i < FATES.size(); i++) {
-            long count = JsonTree.number(status, FATES.get(i), 0);
+            long count = JsonTreeAccessors.number(status, FATES.get(i), 0);
             if (count > 0) {
                 summary.add(count + (all > 0 ? "" : count == 1 ? " pod" : " pods") + " would " + WORDS.get(i));
             }
@@ -29,15 +29,15 @@ final class WhatIfText {
         }
         StringBuilder text = new StringBuilder(summary.toString());
         for (JsonNode pod : status.path("pods")) {
-            String from = JsonTree.text(pod, "from");
-            String to = JsonTree.text(pod, "to");
-            String message = Printable.line(JsonTree.text(pod, "message"));
+            String from = JsonTreeAccessors.text(pod, "from");
+            String to = JsonTreeAccessors.text(pod, "to");
+            String message = ControlCharacterSanitizer.line(JsonTreeAccessors.text(pod, "message"));
             text.append(String.format(
                             Locale.ROOT,
                             "  %-8s%s/%s",
-                            JsonTree.text(pod, "fate"),
-                            JsonTree.text(pod, "namespace"),
-                            JsonTree.text(pod, "name")))
+                            JsonTreeAccessors.text(pod, "fate"),
+                            JsonTreeAccessors.text(pod, "namespace"),
+                            JsonTreeAccessors.text(pod, "name")))
                     .append(from.isEmpty() ? "" : " from " + from)
                     .append(to.isEmpty() ? "" : (from.isEmpty() ? " on " : " to ") + to)
                     .append(message.isEmpty() ? "" : ": " + message)

@@ -5,9 +5,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.JsonTree;
-import org.nakhoda.api.text.Printable;
+import org.nakhoda.api.catalogue.ColumnFactories;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
+import org.nakhoda.api.text.ControlCharacterSanitizer;
 import tools.jackson.databind.JsonNode;
 
 /** Why a pod waits or is on its node, in sentences. */
@@ -50,12 +50,13 @@ final class WhyText {
     /** @param scheduling its subresource */
     WhyText(JsonNode pod, JsonNode scheduling, boolean everyNode) {
         this.everyNode = everyNode;
-        String name = JsonTree.text(pod, "metadata", "namespace") + "/" + JsonTree.text(pod, "metadata", "name");
-        String node = JsonTree.text(pod, "spec", "nodeName");
+        String name = JsonTreeAccessors.text(pod, "metadata", "namespace") + "/"
+                + JsonTreeAccessors.text(pod, "metadata", "name");
+        String node = JsonTreeAccessors.text(pod, "spec", "nodeName");
         JsonNode decision = scheduling.path("decisions").path(0);
         if (node.isEmpty()) {
             pending(name, pod, decision);
-        } else if (node.equals(JsonTree.text(decision, "node"))) {
+        } else if (node.equals(JsonTreeAccessors.text(decision, "node"))) {
             placed(name, node, decision);
         } else {
             line(
@@ -69,19 +70,23 @@ final class WhyText {
     private void pending(String name, JsonNode pod, JsonNode decision) {
         JsonNode gates = pod.path("spec").path("schedulingGates");
         if (!gates.isEmpty()) {
-            line("%s is not scheduled until its scheduling gates are removed: %s.", name, Columns.each(gates, "name"));
+            line(
+                    "%s is not scheduled until its scheduling gates are removed: %s.",
+                    name, ColumnFactories.each(gates, "name"));
         } else if (decision.isMissingNode()) {
             line(
                     "%s is pending, and no scheduling decision is recorded. Its scheduler is %s.",
-                    name, JsonTree.text(pod, "spec", "schedulerName"));
+                    name, JsonTreeAccessors.text(pod, "spec", "schedulerName"));
             pod.path("status")
                     .path("conditions")
                     .valueStream()
                     .filter(condition ->
-                            JsonTree.text(condition, "type").equals("PodScheduled") && condition.has("message"))
-                    .forEach(condition -> line("Last PodScheduled message: %s", JsonTree.text(condition, "message")));
+                            JsonTreeAccessors.text(condition, "type").equals("PodScheduled")
+                                    && condition.has("message"))
+                    .forEach(condition ->
+                            line("Last PodScheduled message: %s", JsonTreeAccessors.text(condition, "message")));
         } else if (decision.path("refusals").isEmpty()) {
-            line("%s is pending: %s.", name, JsonTree.text(decision, "message"));
+            line("%s is pending: %s.", name, JsonTreeAccessors.text(decision, "message"));
             queue(decision.path("queue"));
         } else {
             line("%s is pending: no node fit at %s.", name, time(decision, "time"));
@@ -89,7 +94,7 @@ final class WhyText {
             if (decision.has("nominatedNode")) {
                 String victims =
                         decision.has("victims") ? ": preempting " + joined(decision.path("victims"), ", ") : "";
-                line("It is nominated for %s%s.", JsonTree.text(decision, "nominatedNode"), victims);
+                line("It is nominated for %s%s.", JsonTreeAccessors.text(decision, "nominatedNode"), victims);
             }
             queue(decision.path("queue"));
         }
@@ -97,21 +102,27 @@ final class WhyText {
 
     private void refusals(JsonNode decision) {
         for (JsonNode refusal : decision.path("refusals")) {
-            long count = JsonTree.number(refusal, "count", 0);
-            List<String> state = STATES.get(JsonTree.text(refusal, "plugin"));
+            long count = JsonTreeAccessors.number(refusal, "count", 0);
+            List<String> state = STATES.get(JsonTreeAccessors.text(refusal, "plugin"));
             String said = state == null
                     ? "rejected the pod: " + joined(refusal.path("reasons"), ", ")
                     : state.get(count == 1 ? 0 : 1);
             JsonNode nearest = refusal.path("nodes").path(0);
             String which = count == 1 ? "" : "the closest match is ";
             if (everyNode) {
-                line("  %s %s (%s)", nodes(count), said, JsonTree.text(refusal, "plugin"));
+                line("  %s %s (%s)", nodes(count), said, JsonTreeAccessors.text(refusal, "plugin"));
                 refusal.path("nodes")
-                        .forEach(one -> line("    %s: %s", JsonTree.text(one, "name"), JsonTree.text(one, "remedy")));
+                        .forEach(one -> line(
+                                "    %s: %s",
+                                JsonTreeAccessors.text(one, "name"), JsonTreeAccessors.text(one, "remedy")));
             } else {
                 line(
                         "  %s %s; %s%s: %s",
-                        nodes(count), said, which, JsonTree.text(nearest, "name"), JsonTree.text(nearest, "remedy"));
+                        nodes(count),
+                        said,
+                        which,
+                        JsonTreeAccessors.text(nearest, "name"),
+                        JsonTreeAccessors.text(nearest, "remedy"));
             }
         }
     }
@@ -126,30 +137,31 @@ final class WhyText {
                 joined(queue.path("wakesOn"), ", or "), time(queue, "notAfter"));
         line(
                 "Attempts: %d. Pods ready in the queue: %d%s. Unschedulable pods: %d.",
-                JsonTree.number(queue, "attempts", 0),
-                JsonTree.number(queue, "ready", 0),
+                JsonTreeAccessors.number(queue, "attempts", 0),
+                JsonTreeAccessors.number(queue, "ready", 0),
                 queue.path("next").isEmpty() ? "" : ", next " + joined(queue.path("next"), ", "),
-                JsonTree.number(queue, "waiting", 0));
+                JsonTreeAccessors.number(queue, "waiting", 0));
     }
 
     private void placed(String name, String node, JsonNode decision) {
-        long feasible = JsonTree.number(decision, "feasible", 0);
+        long feasible = JsonTreeAccessors.number(decision, "feasible", 0);
         line(
                 "%s was scheduled to %s at %s: %s",
                 name,
                 node,
                 time(decision, "time"),
                 feasible == 1
-                        ? "the only feasible node found among " + nodes(JsonTree.number(decision, "nodes", 0)) + "."
+                        ? "the only feasible node found among " + nodes(JsonTreeAccessors.number(decision, "nodes", 0))
+                                + "."
                         : "the best of " + feasible + " feasible nodes found among "
-                                + nodes(JsonTree.number(decision, "nodes", 0)) + ".");
+                                + nodes(JsonTreeAccessors.number(decision, "nodes", 0)) + ".");
         JsonNode candidates = decision.path("candidates");
         if (candidates.size() > 1) {
-            row("", candidates, one -> JsonTree.text(one, "node"));
+            row("", candidates, one -> JsonTreeAccessors.text(one, "node"));
             for (String plugin : candidates.path(0).path("scores").propertyNames()) {
-                row(plugin, candidates, one -> Long.toString(JsonTree.number(one.path("scores"), plugin, 0)));
+                row(plugin, candidates, one -> Long.toString(JsonTreeAccessors.number(one.path("scores"), plugin, 0)));
             }
-            row("sum", candidates, one -> Long.toString(JsonTree.number(one, "total", 0)));
+            row("sum", candidates, one -> Long.toString(JsonTreeAccessors.number(one, "total", 0)));
             if (candidates.path(0).path("total").equals(candidates.path(1).path("total"))) {
                 line("Ties go to the node with the fewest pods, then to the first by name.");
             }
@@ -169,7 +181,7 @@ final class WhyText {
                                                 2
                                                         + Math.max(
                                                                 4,
-                                                                JsonTree.text(one, "node")
+                                                                JsonTreeAccessors.text(one, "node")
                                                                         .length())
                                                         - cell.apply(one).length()))
                                 + cell.apply(one))
@@ -185,11 +197,12 @@ final class WhyText {
     }
 
     private static String time(JsonNode parent, String field) {
-        return JsonTree.text(parent, field).replaceFirst("\\.\\d+", "");
+        return JsonTreeAccessors.text(parent, field).replaceFirst("\\.\\d+", "");
     }
 
     private void line(String pattern, Object... values) {
-        text.append(Printable.line(String.format(Locale.ROOT, pattern, values))).append('\n');
+        text.append(ControlCharacterSanitizer.line(String.format(Locale.ROOT, pattern, values)))
+                .append('\n');
     }
 
     @Override

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.revocation.Revocation;
-import org.nakhoda.api.text.Printable;
+import org.nakhoda.api.text.ControlCharacterSanitizer;
 import org.nakhoda.api.x509.Subject;
 import org.nakhoda.config.datadir.DataDirectoryLayout;
 import org.nakhoda.config.settings.Settings;
@@ -72,7 +72,14 @@ public final class NodeOperations {
     }
 
     private static String line(String name, String role, String state, String pods, String address) {
-        return String.format(Locale.ROOT, "%-24s %-7s %-17s %5s  %s", name, role, state, pods, Printable.line(address))
+        return String.format(
+                                Locale.ROOT,
+                                "%-24s %-7s %-17s %5s  %s",
+                                name,
+                                role,
+                                state,
+                                pods,
+                                ControlCharacterSanitizer.line(address))
                         .stripTrailing()
                 + "\n";
     }
@@ -91,7 +98,7 @@ public final class NodeOperations {
                     Locale.ROOT,
                     "%-60s %s%n",
                     DrainPlan.PodName.of(pod),
-                    Printable.line(pod.at("/status/phase").asString(""))));
+                    ControlCharacterSanitizer.line(pod.at("/status/phase").asString(""))));
         }
         return lines.isEmpty() ? "No pods run on " + node + ".\n" : String.join("", lines);
     }

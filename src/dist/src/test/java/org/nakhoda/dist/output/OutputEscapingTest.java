@@ -14,7 +14,7 @@ import java.util.logging.StreamHandler;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.nakhoda.api.text.Printable;
+import org.nakhoda.api.text.ControlCharacterSanitizer;
 
 class OutputEscapingTest {
     private static final String CONTROL = "[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}&&[^\\n\\t]]";
@@ -71,7 +71,9 @@ class OutputEscapingTest {
             }
 
             assertThat(terminal.toString(UTF_8)).doesNotContainPattern(CONTROL);
-            assertThat(Printable.line(text)).doesNotContainPattern(CONTROL).doesNotContain("\n");
+            assertThat(ControlCharacterSanitizer.line(text))
+                    .doesNotContainPattern(CONTROL)
+                    .doesNotContain("\n");
         });
     }
 

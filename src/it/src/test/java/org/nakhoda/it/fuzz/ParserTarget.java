@@ -22,7 +22,7 @@ import org.nakhoda.api.quantity.InvalidQuantityException;
 import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.api.schema.BuiltinSchemas;
 import org.nakhoda.api.schema.Schema;
-import org.nakhoda.api.schema.SchemaConformance;
+import org.nakhoda.api.schema.SchemaConformanceResult;
 import org.nakhoda.api.selector.FieldSelector;
 import org.nakhoda.api.selector.InvalidSelectorException;
 import org.nakhoda.api.selector.LabelSelector;
@@ -92,7 +92,7 @@ public final class ParserTarget {
         try {
             JsonNode value = Json.parseSent(input);
             if (value instanceof ObjectNode object) {
-                SchemaConformance.check(POD, object);
+                SchemaConformanceResult.check(POD, object);
                 Json.parse(Json.bytes(object));
             }
         } catch (JacksonException e) {

@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.core.PodReferences;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
@@ -67,7 +67,7 @@ final class NodeGraph {
             return;
         }
         JsonNode spec = object.path("spec");
-        String node = JsonTree.text(spec, "nodeName");
+        String node = JsonTreeAccessors.text(spec, "nodeName");
         if (!node.isEmpty()) {
             Set<ResourceKey> references = key.resource().equals(PODS) ? references(key.namespace(), object) : Set.of();
             direct.put(key, new Direct(node, uid, references));
@@ -87,7 +87,7 @@ final class NodeGraph {
         names.configMaps().forEach(name -> keys.add(new ResourceKey(CONFIG_MAPS, namespace, name)));
         names.claims().forEach(name -> keys.add(new ResourceKey(CLAIMS, namespace, name)));
         names.resourceClaims().forEach(name -> keys.add(new ResourceKey(RESOURCE_CLAIMS, namespace, name)));
-        String account = JsonTree.text(pod, "spec", "serviceAccountName");
+        String account = JsonTreeAccessors.text(pod, "spec", "serviceAccountName");
         if (!account.isEmpty()) {
             keys.add(new ResourceKey(SERVICE_ACCOUNTS, namespace, account));
         }
@@ -97,8 +97,8 @@ final class NodeGraph {
     private void putVolume(ResourceKey key, JsonNode volume) {
         JsonNode spec = volume.path("spec");
         JsonNode claim = spec.path("claimRef");
-        String namespace = JsonTree.text(claim, "namespace");
-        String name = JsonTree.text(claim, "name");
+        String namespace = JsonTreeAccessors.text(claim, "namespace");
+        String name = JsonTreeAccessors.text(claim, "name");
         if (namespace.isEmpty() || name.isEmpty()) {
             return;
         }
@@ -113,14 +113,14 @@ final class NodeGraph {
         CSI_SECRETS.forEach(field -> secret(spec.path("csi").path(field), "name", claimNamespace, secrets));
         NAMED_SECRETS.forEach(kind -> secret(spec.path(kind).path("secretRef"), "name", claimNamespace, secrets));
         JsonNode azure = spec.path("azureFile");
-        String azureNamespace = JsonTree.text(azure, "secretNamespace");
+        String azureNamespace = JsonTreeAccessors.text(azure, "secretNamespace");
         secret(azure, "secretName", azureNamespace.isEmpty() ? claimNamespace : azureNamespace, secrets);
         return secrets;
     }
 
     private static void secret(JsonNode reference, String field, String namespace, Set<ResourceKey> into) {
-        String name = JsonTree.text(reference, field);
-        String stated = JsonTree.text(reference, "namespace");
+        String name = JsonTreeAccessors.text(reference, field);
+        String stated = JsonTreeAccessors.text(reference, "namespace");
         if (!name.isEmpty()) {
             into.add(new ResourceKey(SECRETS, stated.isEmpty() ? namespace : stated, name));
         }

@@ -70,7 +70,7 @@ final class DescriptorReader {
             V1Storage.getDescriptor(),
             V2Apidiscovery.getDescriptor(),
             V2beta1Apidiscovery.getDescriptor(),
-            RegistrationMessages.descriptor());
+            ApiRegistrationMessages.descriptor());
 
     private static final String MACHINERY = "k8s.io.apimachinery.pkg.";
 

@@ -1,7 +1,7 @@
 package org.nakhoda.node;
 
 import java.util.concurrent.CountDownLatch;
-import org.nakhoda.config.resolver.ProcessSettings;
+import org.nakhoda.config.resolver.SettingsWithoutCommandLine;
 import org.nakhoda.config.settings.Settings;
 import org.nakhoda.node.dns.DnsProcess;
 import org.nakhoda.node.shutdown.ShutdownSafeLogManager;
@@ -24,7 +24,7 @@ public final class Agent {
     private Agent() {}
 
     public static void main(String[] arguments) throws Exception {
-        Settings settings = ProcessSettings.load(System.getProperties())
+        Settings settings = SettingsWithoutCommandLine.load(System.getProperties())
                 .orElseThrow(() -> new IllegalStateException(
                         "start the agent with the launcher, or with -D" + Settings.FILE_PROPERTY + "=FILE"));
         String action = arguments.length == 0 ? "run" : arguments[0];

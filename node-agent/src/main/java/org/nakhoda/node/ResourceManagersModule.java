@@ -13,9 +13,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.nakhoda.config.settings.HardwareSettings;
-import org.nakhoda.config.settings.HardwareSettings.Policy;
-import org.nakhoda.config.settings.HardwareSettings.TopologyPolicy;
+import org.nakhoda.config.settings.CpuMemoryTopologySettings;
+import org.nakhoda.config.settings.CpuMemoryTopologySettings.Policy;
+import org.nakhoda.config.settings.CpuMemoryTopologySettings.TopologyPolicy;
 import org.nakhoda.config.settings.NodeSettings;
 import org.nakhoda.node.cdi.CdiDeviceInjector;
 import org.nakhoda.node.cdi.CdiSupport;
@@ -56,7 +56,7 @@ final class ResourceManagersModule {
         this.around = around;
         this.records = around.files().node().resolve("equipment");
         NodeSettings node = around.settings().node();
-        HardwareSettings settings = node.hardware();
+        CpuMemoryTopologySettings settings = node.hardware();
         NumaTopology hardware = hardware(settings);
         if (!settings.reservedCpus().isEmpty()) {
             equipment.add(new ReservedCpus(hardware, settings.reservedCpus()));
@@ -101,7 +101,7 @@ final class ResourceManagersModule {
     }
 
     /** It is read only for a setting that needs it. */
-    private static NumaTopology hardware(HardwareSettings settings) throws IOException {
+    private static NumaTopology hardware(CpuMemoryTopologySettings settings) throws IOException {
         boolean byNodes =
                 settings.topologyManager() != TopologyPolicy.NONE || settings.memoryManager() == Policy.STATIC;
         if (!byNodes

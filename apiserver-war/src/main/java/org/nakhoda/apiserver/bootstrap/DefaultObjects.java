@@ -6,8 +6,8 @@ import org.nakhoda.api.json.Json;
 import org.nakhoda.api.networking.DnsNetworkPolicyMode;
 import org.nakhoda.api.networking.KubeDnsEndpointSlice;
 import org.nakhoda.apiserver.security.authn.FrontProxyHeaders;
+import org.nakhoda.config.settings.ClusterWideSettings;
 import org.nakhoda.config.settings.Settings;
-import org.nakhoda.config.settings.SharedSettings;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The default objects other than RBAC. */
@@ -104,7 +104,7 @@ final class DefaultObjects {
     static ObjectNode workerSettings(Settings settings) {
         ObjectNode map = object("v1", "ConfigMap", SYSTEM, WORKER_SETTINGS);
         ObjectNode data = map.putObject("data");
-        SharedSettings.of(settings).forEach((setting, value) -> data.put(setting.key(), value));
+        ClusterWideSettings.of(settings).forEach((setting, value) -> data.put(setting.key(), value));
         return map;
     }
 

@@ -9,7 +9,7 @@ import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.config.encryption.EncryptionConfiguration;
 import org.nakhoda.config.encryption.EncryptionException;
 import org.nakhoda.config.encryption.KeyId;
-import org.nakhoda.config.encryption.KmsPlugin;
+import org.nakhoda.config.encryption.KmsPluginConfig;
 
 /**
  * Encrypts a document for storage, and decrypts it. An encrypted one is the JSON string {@code "enc:v1:PROVIDER:NAME:FINGERPRINT:BASE64"}:
@@ -39,7 +39,7 @@ public final class DocumentEncryption {
             return json;
         }
         KeyId id = key.get();
-        Optional<KmsPlugin> plugin = configuration.plugin(id);
+        Optional<KmsPluginConfig> plugin = configuration.plugin(id);
         byte[] message = plugin.isPresent()
                 ? envelopes.encrypt(plugin.get(), object, json)
                 : Ciphers.encrypt(configuration.key(id), object, json);
@@ -63,7 +63,7 @@ public final class DocumentEncryption {
         try {
             KeyId id = KeyId.parse(text.substring(MARK.length(), colon));
             byte[] message = Base64.getDecoder().decode(text.substring(colon + 1, text.length() - 1));
-            Optional<KmsPlugin> plugin = configuration.plugin(id);
+            Optional<KmsPluginConfig> plugin = configuration.plugin(id);
             return plugin.isPresent()
                     ? envelopes.decrypt(plugin.get(), id, object, message)
                     : Ciphers.decrypt(configuration.key(id), object, message);

@@ -12,9 +12,9 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.config.encryption.EncryptionKey;
-import org.nakhoda.config.encryption.EncryptionProvider;
+import org.nakhoda.config.encryption.EncryptionProviderType;
 import org.nakhoda.config.encryption.KeyId;
-import org.nakhoda.config.encryption.KmsPlugin;
+import org.nakhoda.config.encryption.KmsPluginConfig;
 import org.nakhoda.db.encryption.KmsClient.Wrapped;
 
 /**
@@ -24,18 +24,18 @@ import org.nakhoda.db.encryption.KmsClient.Wrapped;
 final class EnvelopeEncryption {
     private static final int SECRET_BYTES = 32;
 
-    private final Map<KmsPlugin, Wrapped> writing = new ConcurrentHashMap<>();
+    private final Map<KmsPluginConfig, Wrapped> writing = new ConcurrentHashMap<>();
 
     /** One for each start of a master whose documents are still there. */
     private final Map<Wrapped, EncryptionKey> dataKeys = new ConcurrentHashMap<>();
 
     /** Makes the data key with which {@link #encrypt} works; returns the plugin's key that wraps it. */
-    KeyId prepare(KmsPlugin plugin) {
+    KeyId prepare(KmsPluginConfig plugin) {
         return writing.computeIfAbsent(plugin, this::newDataKey).key();
     }
 
     /** A plugin that may encrypt and not decrypt is found out before anything depends on it. */
-    private Wrapped newDataKey(KmsPlugin plugin) {
+    private Wrapped newDataKey(KmsPluginConfig plugin) {
         byte[] secret = new byte[SECRET_BYTES];
         new SecureRandom().nextBytes(secret);
         Wrapped wrapped = new KmsClient(plugin).wrap(secret);
@@ -45,7 +45,7 @@ final class EnvelopeEncryption {
         return wrapped;
     }
 
-    byte[] encrypt(KmsPlugin plugin, ResourceKey object, byte[] plain) {
+    byte[] encrypt(KmsPluginConfig plugin, ResourceKey object, byte[] plain) {
         Wrapped wrapped = writing.get(plugin);
         byte[] key = wrapped.answer().toByteArray();
         byte[] text = Ciphers.encrypt(dataKeys.get(wrapped), object, plain);
@@ -56,7 +56,8 @@ final class EnvelopeEncryption {
                 .array();
     }
 
-    byte[] decrypt(KmsPlugin plugin, KeyId key, ResourceKey object, byte[] message) throws GeneralSecurityException {
+    byte[] decrypt(KmsPluginConfig plugin, KeyId key, ResourceKey object, byte[] message)
+            throws GeneralSecurityException {
         ByteBuffer parts = ByteBuffer.wrap(message);
         int length = parts.remaining() < Integer.BYTES ? -1 : parts.getInt();
         if (length < 0 || length > parts.remaining()) {
@@ -71,7 +72,7 @@ final class EnvelopeEncryption {
         }
     }
 
-    private EncryptionKey dataKey(KmsPlugin plugin, Wrapped wrapped) {
+    private EncryptionKey dataKey(KmsPluginConfig plugin, Wrapped wrapped) {
         return dataKeys.computeIfAbsent(wrapped, unknown -> {
             byte[] secret;
             try {
@@ -82,7 +83,7 @@ final class EnvelopeEncryption {
             if (secret.length != SECRET_BYTES) {
                 throw new KmsException(plugin, "does not decrypt what it has encrypted");
             }
-            return new EncryptionKey(EncryptionProvider.AESGCM, plugin.name(), secret);
+            return new EncryptionKey(EncryptionProviderType.AESGCM, plugin.name(), secret);
         });
     }
 }

@@ -21,13 +21,13 @@ import org.apache.ratis.thirdparty.io.netty.channel.epoll.EpollDomainSocketChann
 import org.apache.ratis.thirdparty.io.netty.channel.epoll.EpollEventLoopGroup;
 import org.apache.ratis.thirdparty.io.netty.channel.unix.DomainSocketAddress;
 import org.nakhoda.config.encryption.KeyId;
-import org.nakhoda.config.encryption.KmsPlugin;
+import org.nakhoda.config.encryption.KmsPluginConfig;
 
 /**
  * Kubernetes' {@code v2.KeyManagementService}, over the gRPC that Ratis brings. Its few fields are addressed by number. Calls are rare,
  * so each has a connection of its own and nothing is left to close. All fail with {@link KmsException}.
  */
-record KmsClient(KmsPlugin plugin) {
+record KmsClient(KmsPluginConfig plugin) {
     private static final int STATUS_VERSION = 1;
     private static final int STATUS_HEALTH = 2;
 

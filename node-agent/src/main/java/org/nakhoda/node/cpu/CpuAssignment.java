@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.nakhoda.config.settings.HardwareSettings.CpuOption;
+import org.nakhoda.config.settings.CpuMemoryTopologySettings.CpuOption;
 import org.nakhoda.node.topology.InsufficientResourcesException;
 import org.nakhoda.node.topology.NumaTopology;
 import org.nakhoda.node.topology.NumaTopology.Cpu;

@@ -11,8 +11,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.client.pod.PodResourceRequirements;
-import org.nakhoda.config.settings.HardwareSettings;
-import org.nakhoda.config.settings.HardwareSettings.CpuOption;
+import org.nakhoda.config.settings.CpuMemoryTopologySettings;
+import org.nakhoda.config.settings.CpuMemoryTopologySettings.CpuOption;
 import org.nakhoda.node.cri.v1.ContainerConfig;
 import org.nakhoda.node.cri.v1.LinuxContainerResources;
 import org.nakhoda.node.topology.CheckpointedHintProvider;
@@ -35,7 +35,7 @@ public final class CpuManager extends CheckpointedHintProvider<CpuManager.CpuAll
     private final boolean strict;
 
     /** @param reservedMillis of {@code reserved}; so many processors, rounded up, are chosen if the settings name none */
-    public CpuManager(NumaTopology hardware, HardwareSettings settings, long reservedMillis, Path file)
+    public CpuManager(NumaTopology hardware, CpuMemoryTopologySettings settings, long reservedMillis, Path file)
             throws IOException {
         super(file, CpuAllocation.class);
         this.hardware = hardware;

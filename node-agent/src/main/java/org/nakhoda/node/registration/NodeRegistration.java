@@ -23,8 +23,8 @@ import org.nakhoda.api.json.Json;
 import org.nakhoda.api.retry.Backoff;
 import org.nakhoda.api.retry.RetryDelays;
 import org.nakhoda.client.event.EventRecorder;
+import org.nakhoda.config.settings.NodeRegistrationSettings;
 import org.nakhoda.config.settings.NodeSettings;
-import org.nakhoda.config.settings.RegistrationSettings;
 import org.nakhoda.node.cri.CriClient;
 import org.nakhoda.node.cri.CriException;
 import org.nakhoda.node.cri.v1.Image;
@@ -131,7 +131,7 @@ public final class NodeRegistration implements AutoCloseable {
 
     /** A node that was here before keeps what others have given it; its own labels are made right. */
     private void adopt(Node existing) {
-        for (RegistrationSettings.Taint taint : room.settings.registration().taints()) {
+        for (NodeRegistrationSettings.Taint taint : room.settings.registration().taints()) {
             if (existing.getSpec().getTaints().stream()
                     .noneMatch(has -> taint.key().equals(has.getKey()))) {
                 events.warning(

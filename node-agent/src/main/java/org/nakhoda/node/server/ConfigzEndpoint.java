@@ -2,7 +2,7 @@ package org.nakhoda.node.server;
 
 import java.nio.file.Path;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.config.settings.HardwareSettings;
+import org.nakhoda.config.settings.CpuMemoryTopologySettings;
 import org.nakhoda.config.settings.NodeSettings;
 import org.nakhoda.config.settings.Settings;
 import tools.jackson.databind.node.ObjectNode;
@@ -25,16 +25,18 @@ public final class ConfigzEndpoint {
                 .put("imageGCHighThresholdPercent", node.imagesHigh())
                 .put("imageGCLowThresholdPercent", node.imagesLow())
                 .put("maxParallelImagePulls", node.images().parallelPulls())
-                .put("cpuManagerPolicy", HardwareSettings.text(node.hardware().cpuManager()))
+                .put(
+                        "cpuManagerPolicy",
+                        CpuMemoryTopologySettings.text(node.hardware().cpuManager()))
                 .put(
                         "memoryManagerPolicy",
-                        node.hardware().memoryManager() == HardwareSettings.Policy.STATIC ? "Static" : "None")
+                        node.hardware().memoryManager() == CpuMemoryTopologySettings.Policy.STATIC ? "Static" : "None")
                 .put(
                         "topologyManagerPolicy",
-                        HardwareSettings.text(node.hardware().topologyManager()))
+                        CpuMemoryTopologySettings.text(node.hardware().topologyManager()))
                 .put(
                         "topologyManagerScope",
-                        HardwareSettings.text(node.hardware().topologyScope()))
+                        CpuMemoryTopologySettings.text(node.hardware().topologyScope()))
                 .put("shutdownGracePeriod", node.shutdownGrace().toSeconds() + "s")
                 .put(
                         "shutdownGracePeriodCriticalPods",

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.nakhoda.config.settings.HardwareSettings.TopologyPolicy;
+import org.nakhoda.config.settings.CpuMemoryTopologySettings.TopologyPolicy;
 
 /** Chooses the NUMA nodes for resources that are to lie together. Pure. */
 final class HintMerger {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.nakhoda.config.settings.HardwareSettings.CpuOption;
+import org.nakhoda.config.settings.CpuMemoryTopologySettings.CpuOption;
 import org.nakhoda.node.topology.CpuSetList;
 import org.nakhoda.node.topology.InsufficientResourcesException;
 import org.nakhoda.node.topology.TopologyFixtures;

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.nakhoda.config.settings.HardwareSettings.TopologyPolicy;
+import org.nakhoda.config.settings.CpuMemoryTopologySettings.TopologyPolicy;
 
 class HintMergerTest {
     /** Resources are parted by {@code &}, their hints by spaces; a star marks a preferred one, and {@code -} stands for none. */

@@ -19,11 +19,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.nakhoda.config.settings.HardwareSettings;
-import org.nakhoda.config.settings.HardwareSettings.CpuOption;
-import org.nakhoda.config.settings.HardwareSettings.Policy;
-import org.nakhoda.config.settings.HardwareSettings.TopologyPolicy;
-import org.nakhoda.config.settings.HardwareSettings.TopologyScope;
+import org.nakhoda.config.settings.CpuMemoryTopologySettings;
+import org.nakhoda.config.settings.CpuMemoryTopologySettings.CpuOption;
+import org.nakhoda.config.settings.CpuMemoryTopologySettings.Policy;
+import org.nakhoda.config.settings.CpuMemoryTopologySettings.TopologyPolicy;
+import org.nakhoda.config.settings.CpuMemoryTopologySettings.TopologyScope;
 import org.nakhoda.node.cpu.CpuManager;
 import org.nakhoda.node.cri.v1.LinuxContainerResources;
 import org.nakhoda.node.memory.MemoryManager;
@@ -41,8 +41,8 @@ class TopologyManagerTest {
 
     private NodeResourceManager node(TopologyPolicy policy, TopologyScope scope, CpuOption... options)
             throws IOException {
-        HardwareSettings settings =
-                new HardwareSettings(Policy.STATIC, Set.of(options), new TreeSet<>(), Policy.STATIC, policy, scope);
+        CpuMemoryTopologySettings settings = new CpuMemoryTopologySettings(
+                Policy.STATIC, Set.of(options), new TreeSet<>(), Policy.STATIC, policy, scope);
         CpuManager cpus = new CpuManager(TWO_SOCKETS, settings, 1500, records.resolve("cpus"));
         MemoryManager memory = new MemoryManager(TWO_SOCKETS, 2 * GIB, records.resolve("memory"));
         return new CompositeResourceManager(

@@ -11,9 +11,9 @@ import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
 import org.nakhoda.api.status.StatusCause;
 import org.nakhoda.api.validation.NameValidation;
+import org.nakhoda.config.settings.ClusterWideSettings;
 import org.nakhoda.config.settings.Setting;
 import org.nakhoda.config.settings.Settings;
-import org.nakhoda.config.settings.SharedSettings;
 import org.nakhoda.db.membership.MasterAdministration;
 import org.nakhoda.db.membership.MasterAdministration.Admission;
 import org.nakhoda.db.membership.MastersException;
@@ -147,7 +147,7 @@ public final class MasterJoinHandler {
 
     private ObjectNode settings() {
         ObjectNode values = Json.object();
-        SharedSettings.of(settings).forEach((setting, value) -> values.put(setting.key(), value));
+        ClusterWideSettings.of(settings).forEach((setting, value) -> values.put(setting.key(), value));
         settings.externalDatabase().ifPresent(database -> values.put(Setting.DATABASE_URL.key(), database.url())
                 .put(Setting.DATABASE_USER.key(), database.user())
                 .put(Setting.DATABASE_PASSWORD.key(), database.password()));

@@ -22,8 +22,8 @@ import org.nakhoda.client.ControlPlane;
 import org.nakhoda.client.component.ComponentHost;
 import org.nakhoda.client.component.ControlPlaneComponent;
 import org.nakhoda.config.resolver.HostDefaults;
-import org.nakhoda.config.resolver.ProcessSettings;
 import org.nakhoda.config.resolver.SettingsResolver;
+import org.nakhoda.config.resolver.SettingsWithoutCommandLine;
 import org.nakhoda.config.scheduler.SchedulerConfiguration;
 import org.nakhoda.config.settings.InvalidSettingsException;
 import org.nakhoda.config.settings.Settings;
@@ -57,14 +57,15 @@ public final class WarLifecycle implements ComponentHost {
     public void start(Properties system, Map<String, String> environment, Supplier<List<URL>> jersey) {
         ExtensionClient.allowNames();
         try {
-            if (ProcessSettings.launched(system)) { // the launcher's server has Jersey among its archived classes
-                begin(ProcessSettings.load(system).orElseThrow(), Optional.empty(), JerseyRuntime::new);
+            if (SettingsWithoutCommandLine.launched(
+                    system)) { // the launcher's server has Jersey among its archived classes
+                begin(SettingsWithoutCommandLine.load(system).orElseThrow(), Optional.empty(), JerseyRuntime::new);
                 return;
             }
             SettingsResolver resolver = new SettingsResolver(environment, HostDefaults.current());
-            Stream.concat(resolver.unknownVariables().stream(), ProcessSettings.unknown(system).stream())
+            Stream.concat(resolver.unknownVariables().stream(), SettingsWithoutCommandLine.unknown(system).stream())
                     .forEach(name -> LOG.warn("Ignoring the unknown setting {}", name));
-            Settings asked = ProcessSettings.resolve(system, resolver);
+            Settings asked = SettingsWithoutCommandLine.resolve(system, resolver);
             aside(() -> SchedulerConfiguration.of(asked));
             if (asked.hosted().partsOnly()) {
                 settings = aside(() -> withParts(asked));

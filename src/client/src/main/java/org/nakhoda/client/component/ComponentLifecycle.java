@@ -14,7 +14,7 @@ import java.util.function.Function;
 import org.nakhoda.client.connect.ClientConfiguration;
 import org.nakhoda.client.connect.ComponentConnection;
 import org.nakhoda.client.connect.HttpsControlPlane;
-import org.nakhoda.config.resolver.ProcessSettings;
+import org.nakhoda.config.resolver.SettingsWithoutCommandLine;
 import org.nakhoda.config.settings.Settings;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -67,7 +67,7 @@ public final class ComponentLifecycle<C extends LeaderElectedComponent> implemen
         } else {
             component = createRemoteLocked(
                     ComponentConnection.find(kind.certificate(), System.getProperties(), System.getenv()),
-                    ProcessSettings.load(System.getProperties()));
+                    SettingsWithoutCommandLine.load(System.getProperties()));
             waiting = false;
         }
     }

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
-import org.nakhoda.config.resolver.ProcessSettings;
+import org.nakhoda.config.resolver.SettingsWithoutCommandLine;
 import org.nakhoda.config.settings.Settings;
 
 /** How a component that is not in the master finds the API server. */
@@ -27,7 +27,7 @@ public final class ComponentConnection {
         if (kubeconfig != null && !kubeconfig.isBlank()) {
             return ClientConfiguration.byKubeconfig(Path.of(kubeconfig));
         }
-        Optional<Settings> settings = ProcessSettings.load(system);
+        Optional<Settings> settings = SettingsWithoutCommandLine.load(system);
         if (settings.isPresent()) {
             return bySettings(component, settings.get());
         }

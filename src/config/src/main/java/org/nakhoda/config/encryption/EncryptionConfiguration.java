@@ -26,13 +26,13 @@ public final class EncryptionConfiguration {
     private final String source;
     private final List<Rule> rules;
     private final Map<KeyId, EncryptionKey> keys;
-    private final Map<String, KmsPlugin> plugins;
+    private final Map<String, KmsPluginConfig> plugins;
 
     /** @param key that writes; empty for {@code identity} */
     record Rule(ResourcePattern resources, Optional<KeyId> key) {}
 
     EncryptionConfiguration(
-            String source, List<Rule> rules, Map<KeyId, EncryptionKey> keys, Map<String, KmsPlugin> plugins) {
+            String source, List<Rule> rules, Map<KeyId, EncryptionKey> keys, Map<String, KmsPluginConfig> plugins) {
         this.source = source;
         this.rules = List.copyOf(rules);
         this.keys = Map.copyOf(keys);
@@ -61,11 +61,11 @@ public final class EncryptionConfiguration {
      * @throws EncryptionException with all its faults
      */
     public static EncryptionConfiguration parse(String text, String source) {
-        return new ConfigurationReader(source).read(text);
+        return new EncryptionConfigurationReader(source).read(text);
     }
 
     /** The same, where each plugin that writes has said with which key: the file does not know that. */
-    public EncryptionConfiguration withKmsKeys(Function<KmsPlugin, KeyId> current) {
+    public EncryptionConfiguration withKmsKeys(Function<KmsPluginConfig, KeyId> current) {
         List<Rule> known = new ArrayList<>();
         for (Rule rule : rules) {
             known.add(new Rule(
@@ -76,8 +76,8 @@ public final class EncryptionConfiguration {
     }
 
     /** The plugin to ask for a key; empty if it is none of a plugin that is configured. */
-    public Optional<KmsPlugin> plugin(KeyId id) {
-        return id.provider().equals(KmsPlugin.PROVIDER)
+    public Optional<KmsPluginConfig> plugin(KeyId id) {
+        return id.provider().equals(KmsPluginConfig.PROVIDER)
                 ? Optional.ofNullable(plugins.get(id.name()))
                 : Optional.empty();
     }

@@ -11,11 +11,11 @@ public final class EncryptionKey {
     private static final String HMAC = "HmacSHA256";
     private static final int FINGERPRINT_BYTES = 8;
 
-    private final EncryptionProvider provider;
+    private final EncryptionProviderType provider;
     private final byte[] secret;
     private final KeyId id;
 
-    public EncryptionKey(EncryptionProvider provider, String name, byte[] secret) {
+    public EncryptionKey(EncryptionProviderType provider, String name, byte[] secret) {
         this.provider = provider;
         this.secret = secret.clone();
         this.id = new KeyId(provider.field(), name, fingerprint(secret));
@@ -36,7 +36,7 @@ public final class EncryptionKey {
         return id;
     }
 
-    public EncryptionProvider provider() {
+    public EncryptionProviderType provider() {
         return provider;
     }
 

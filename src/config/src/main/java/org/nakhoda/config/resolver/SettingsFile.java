@@ -18,7 +18,7 @@ import org.nakhoda.api.networking.DnsNetworkPolicyMode;
 import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.config.datadir.PrivateFiles;
 import org.nakhoda.config.settings.AuditSettings;
-import org.nakhoda.config.settings.HardwareSettings;
+import org.nakhoda.config.settings.CpuMemoryTopologySettings;
 import org.nakhoda.config.settings.ImageSettings;
 import org.nakhoda.config.settings.LoginSettings;
 import org.nakhoda.config.settings.NodeSettings;
@@ -107,7 +107,7 @@ public final class SettingsFile {
         AuditSettings.Log log = s.audit().log();
         AuditSettings.Webhook webhook = s.audit().webhook();
         LoginSettings.Oidc oidc = s.login().oidc();
-        HardwareSettings hardware = s.node().hardware();
+        CpuMemoryTopologySettings hardware = s.node().hardware();
         ImageSettings images = s.node().images();
         return switch (setting) {
             case DATA_DIR -> s.dataDir().toString();
@@ -165,15 +165,15 @@ public final class SettingsFile {
                         ? ""
                         : s.node().kubeletDir().toString();
             case POD_LOG_DIR -> s.node().podLogDir().map(Path::toString).orElse("");
-            case CPU_MANAGER -> HardwareSettings.text(hardware.cpuManager());
+            case CPU_MANAGER -> CpuMemoryTopologySettings.text(hardware.cpuManager());
             case CPU_MANAGER_OPTIONS ->
                 joined(hardware.cpuManagerOptions().stream()
-                        .map(HardwareSettings::text)
+                        .map(CpuMemoryTopologySettings::text)
                         .toList());
             case RESERVED_CPUS -> joined(hardware.reservedCpus());
-            case MEMORY_MANAGER -> HardwareSettings.text(hardware.memoryManager());
-            case TOPOLOGY_MANAGER -> HardwareSettings.text(hardware.topologyManager());
-            case TOPOLOGY_SCOPE -> HardwareSettings.text(hardware.topologyScope());
+            case MEMORY_MANAGER -> CpuMemoryTopologySettings.text(hardware.memoryManager());
+            case TOPOLOGY_MANAGER -> CpuMemoryTopologySettings.text(hardware.topologyManager());
+            case TOPOLOGY_SCOPE -> CpuMemoryTopologySettings.text(hardware.topologyScope());
             case SHUTDOWN_GRACE -> text(s.node().shutdownGrace());
             case SHUTDOWN_GRACE_CRITICAL -> text(s.node().shutdownGraceCritical());
             case SYSTEM_LOGS -> Boolean.toString(s.node().systemLogs());

@@ -41,11 +41,11 @@ public record NodeSettings(
         Optional<URI> manifestUrl,
         Path kubeletDir,
         Optional<Path> podLogDir,
-        HardwareSettings hardware,
+        CpuMemoryTopologySettings hardware,
         Duration shutdownGrace,
         Duration shutdownGraceCritical,
         boolean systemLogs,
-        RegistrationSettings registration,
+        NodeRegistrationSettings registration,
         IsolationSettings isolation,
         ImageSettings images) {
     private static final String NONE = "none";
@@ -140,11 +140,11 @@ public record NodeSettings(
                         .map(Path::normalize)
                         .orElse(defaultKubeletDir(Path.of(reader.text(Setting.DATA_DIR)))),
                 reader.file(Setting.POD_LOG_DIR).map(Path::normalize),
-                HardwareSettings.read(reader, reserved, faults),
+                CpuMemoryTopologySettings.read(reader, reserved, faults),
                 grace,
                 critical,
                 reader.flag(Setting.SYSTEM_LOGS),
-                RegistrationSettings.read(reader, faults),
+                NodeRegistrationSettings.read(reader, faults),
                 IsolationSettings.read(reader, faults),
                 ImageSettings.read(reader, faults));
     }

@@ -66,7 +66,7 @@ public record Settings(
         LoginSettings login,
         NodeSettings node,
         String logLevel,
-        HostedSettings hosted) {
+        ApplicationServerSettings hosted) {
 
     public static final String FILE_PROPERTY = "nakhoda.settings";
 

@@ -97,7 +97,7 @@ final class SettingsReader {
                 LoginSettings.read(this, faults),
                 NodeSettings.read(this, faults),
                 oneOf(Setting.LOG_LEVEL, Set.of("DEBUG", "INFO", "WARN", "ERROR")),
-                HostedSettings.read(this, faults));
+                ApplicationServerSettings.read(this, faults));
         if (settings.worker() && settings.controlPlaneOnly()) {
             faults.add("control-plane-only: cannot be used with master-url, because a worker has no control plane");
         }

@@ -68,7 +68,8 @@ class SettingsTest {
                 .node();
 
         assertThat(node.hardware().reservedCpus()).containsExactly(0, 2, 3, 4);
-        assertThat(node.hardware().topologyManager()).isEqualTo(HardwareSettings.TopologyPolicy.SINGLE_NUMA_NODE);
+        assertThat(node.hardware().topologyManager())
+                .isEqualTo(CpuMemoryTopologySettings.TopologyPolicy.SINGLE_NUMA_NODE);
         assertThat(node.shutdownGrace()).hasSeconds(30);
         assertThat(node.shutdownGraceCritical()).isZero();
     }

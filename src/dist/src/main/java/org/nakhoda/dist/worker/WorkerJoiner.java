@@ -19,10 +19,10 @@ import org.nakhoda.client.certificate.NodeNameGroup;
 import org.nakhoda.config.datadir.DataDirectoryLayout;
 import org.nakhoda.config.datadir.PrivateFiles;
 import org.nakhoda.config.resolver.SettingsFile;
+import org.nakhoda.config.settings.ClusterWideSettings;
 import org.nakhoda.config.settings.InvalidSettingsException;
 import org.nakhoda.config.settings.Setting;
 import org.nakhoda.config.settings.Settings;
-import org.nakhoda.config.settings.SharedSettings;
 import org.nakhoda.dist.apiclient.LauncherApiClient;
 import org.nakhoda.dist.process.ClusterProcesses;
 import org.nakhoda.dist.progress.ProgressReporter;
@@ -177,7 +177,7 @@ public final class WorkerJoiner {
                         + " version"))
                 .path("data");
         Map<Setting, String> shared = new EnumMap<>(Setting.class);
-        for (Setting setting : SharedSettings.ALL) {
+        for (Setting setting : ClusterWideSettings.ALL) {
             // a cluster without IPv6 addresses of pods does not say how it would divide them
             if (!data.has(setting.key()) && setting != Setting.NODE_CIDR_MASK_IPV6) {
                 throw new UserErrorException("the cluster at " + api.server() + " does not publish its " + setting.key()

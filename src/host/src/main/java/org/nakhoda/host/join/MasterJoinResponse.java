@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import org.nakhoda.api.json.Json;
+import org.nakhoda.config.settings.ClusterWideSettings;
 import org.nakhoda.config.settings.Setting;
-import org.nakhoda.config.settings.SharedSettings;
 import org.nakhoda.host.UserErrorException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -116,7 +116,7 @@ record MasterJoinResponse(
     }
 
     private static boolean isShared(Setting setting) {
-        return SharedSettings.ALL.contains(setting)
+        return ClusterWideSettings.ALL.contains(setting)
                 || DATABASE.contains(setting)
                 || setting == Setting.EMBEDDED_COMPONENTS;
     }

@@ -9,14 +9,14 @@ import java.util.Optional;
  *
  * @param join has a secret in it
  */
-public record HostedSettings(
+public record ApplicationServerSettings(
         Optional<String> dataSource,
         Optional<String> join,
         Optional<Path> schedulerKubeconfig,
         Optional<Path> controllersKubeconfig) {
 
-    static HostedSettings read(SettingsReader reader, List<String> faults) {
-        HostedSettings read = new HostedSettings(
+    static ApplicationServerSettings read(SettingsReader reader, List<String> faults) {
+        ApplicationServerSettings read = new ApplicationServerSettings(
                 text(reader, Setting.DATA_SOURCE),
                 text(reader, Setting.JOIN),
                 reader.file(Setting.SCHEDULER_KUBECONFIG),

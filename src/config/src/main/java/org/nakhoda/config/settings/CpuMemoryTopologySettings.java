@@ -18,7 +18,7 @@ import org.nakhoda.api.quantity.ResourceList;
  *
  * @param reservedCpus the processors that no pod gets for itself; empty if the agent chooses them
  */
-public record HardwareSettings(
+public record CpuMemoryTopologySettings(
         Policy cpuManager,
         Set<CpuOption> cpuManagerOptions,
         SortedSet<Integer> reservedCpus,
@@ -56,19 +56,19 @@ public record HardwareSettings(
         return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    static HardwareSettings read(SettingsReader reader, ResourceList reserved, List<String> faults) {
+    static CpuMemoryTopologySettings read(SettingsReader reader, ResourceList reserved, List<String> faults) {
         Set<CpuOption> options = EnumSet.noneOf(CpuOption.class);
         for (String item : reader.items(Setting.CPU_MANAGER_OPTIONS)) {
-            reader.choice(Setting.CPU_MANAGER_OPTIONS, item, CpuOption.values(), HardwareSettings::text)
+            reader.choice(Setting.CPU_MANAGER_OPTIONS, item, CpuOption.values(), CpuMemoryTopologySettings::text)
                     .ifPresent(options::add);
         }
-        HardwareSettings read = new HardwareSettings(
-                reader.choice(Setting.CPU_MANAGER, Policy.values(), HardwareSettings::text),
+        CpuMemoryTopologySettings read = new CpuMemoryTopologySettings(
+                reader.choice(Setting.CPU_MANAGER, Policy.values(), CpuMemoryTopologySettings::text),
                 Collections.unmodifiableSet(options),
                 cpus(reader.items(Setting.RESERVED_CPUS), faults),
-                reader.choice(Setting.MEMORY_MANAGER, Policy.values(), HardwareSettings::text),
-                reader.choice(Setting.TOPOLOGY_MANAGER, TopologyPolicy.values(), HardwareSettings::text),
-                reader.choice(Setting.TOPOLOGY_SCOPE, TopologyScope.values(), HardwareSettings::text));
+                reader.choice(Setting.MEMORY_MANAGER, Policy.values(), CpuMemoryTopologySettings::text),
+                reader.choice(Setting.TOPOLOGY_MANAGER, TopologyPolicy.values(), CpuMemoryTopologySettings::text),
+                reader.choice(Setting.TOPOLOGY_SCOPE, TopologyScope.values(), CpuMemoryTopologySettings::text));
         Quantity reservedCpu = reserved.asMap().get("cpu");
         if (read.cpuManager == Policy.STATIC
                 && reader.text(Setting.RESERVED_CPUS).isEmpty()

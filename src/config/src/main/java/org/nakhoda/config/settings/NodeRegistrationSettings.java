@@ -11,7 +11,7 @@ import org.nakhoda.api.validation.NameValidation;
 import org.nakhoda.api.validation.NodeOwnedLabels;
 
 /** What an agent gives its Node beyond the standard labels. Whatever the API would reject is rejected here, before the start. */
-public record RegistrationSettings(Map<String, String> labels, List<Taint> taints) {
+public record NodeRegistrationSettings(Map<String, String> labels, List<Taint> taints) {
     private static final Pattern TAINT =
             Pattern.compile("([^=:]+)(?:=([^=:]*))?:(NoSchedule|PreferNoSchedule|NoExecute)");
 
@@ -24,8 +24,8 @@ public record RegistrationSettings(Map<String, String> labels, List<Taint> taint
         }
     }
 
-    static RegistrationSettings read(SettingsReader reader, List<String> faults) {
-        return new RegistrationSettings(
+    static NodeRegistrationSettings read(SettingsReader reader, List<String> faults) {
+        return new NodeRegistrationSettings(
                 labels(reader.items(Setting.NODE_LABELS), faults), taints(reader.items(Setting.NODE_TAINTS), faults));
     }
 

@@ -18,7 +18,7 @@ import org.nakhoda.config.encryption.EncryptionConfiguration.Rule;
 import tools.jackson.databind.JsonNode;
 
 /** Reads one configuration strictly, for what is misspelled would stay plain text, and collects all faults. */
-final class ConfigurationReader {
+final class EncryptionConfigurationReader {
     private static final String PROVIDERS = "identity, aescbc, aesgcm, secretbox and kms";
     private static final String UNIX = "unix://";
     private static final Duration KMS_TIMEOUT = Duration.ofSeconds(3);
@@ -31,9 +31,9 @@ final class ConfigurationReader {
     private final List<String> faults = new ArrayList<>();
     private final List<Rule> rules = new ArrayList<>();
     private final Map<KeyId, EncryptionKey> keys = new HashMap<>();
-    private final Map<String, KmsPlugin> plugins = new HashMap<>();
+    private final Map<String, KmsPluginConfig> plugins = new HashMap<>();
 
-    ConfigurationReader(String source) {
+    EncryptionConfigurationReader(String source) {
         this.source = source;
     }
 
@@ -95,13 +95,13 @@ final class ConfigurationReader {
                 : "";
         JsonNode settings = entry.path(field);
         String at = path + "." + field;
-        Optional<EncryptionProvider> provider = EncryptionProvider.named(field);
+        Optional<EncryptionProviderType> provider = EncryptionProviderType.named(field);
         List<EncryptionKey> found = new ArrayList<>();
         if (provider.isPresent()) {
             onlyFields(settings, at, "keys");
             each(settings.path("keys"), at + ".keys", (key, keyAt) -> key(provider.get(), key, keyAt)
                     .ifPresent(found::add));
-        } else if (field.equals(KmsPlugin.PROVIDER)) {
+        } else if (field.equals(KmsPluginConfig.PROVIDER)) {
             return Optional.of(plugin(settings, at).key(""));
         } else if (!field.equals("identity")) {
             fault(path, "must have exactly one of " + PROVIDERS);
@@ -112,7 +112,7 @@ final class ConfigurationReader {
         return found.stream().findFirst().map(EncryptionKey::id);
     }
 
-    private KmsPlugin plugin(JsonNode kms, String path) {
+    private KmsPluginConfig plugin(JsonNode kms, String path) {
         onlyFields(kms, path, "apiVersion", "name", "endpoint", "timeout");
         if (!text(kms.path("apiVersion")).equals("v2")) {
             fault(path + ".apiVersion", "must be v2; KMS v1 is not supported");
@@ -126,7 +126,8 @@ final class ConfigurationReader {
         if (timeout.isEmpty()) {
             fault(path + ".timeout", "must be a positive duration, such as 3s");
         }
-        KmsPlugin plugin = new KmsPlugin(name(kms, path), endpoint.replaceFirst(UNIX, ""), timeout.orElse(KMS_TIMEOUT));
+        KmsPluginConfig plugin =
+                new KmsPluginConfig(name(kms, path), endpoint.replaceFirst(UNIX, ""), timeout.orElse(KMS_TIMEOUT));
         if (!plugins.computeIfAbsent(plugin.name(), name -> plugin).equals(plugin)) {
             fault(path + ".name", "another plugin has this name; names must be unique");
         }
@@ -149,7 +150,7 @@ final class ConfigurationReader {
         return name;
     }
 
-    private Optional<EncryptionKey> key(EncryptionProvider provider, JsonNode key, String path) {
+    private Optional<EncryptionKey> key(EncryptionProviderType provider, JsonNode key, String path) {
         onlyFields(key, path, "name", "secret");
         String name = name(key, path);
         String remedy = "; generate one with `head -c 32 /dev/urandom | base64`";

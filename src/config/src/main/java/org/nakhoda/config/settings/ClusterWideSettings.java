@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import org.nakhoda.api.net.IpRange;
 
 /** What all machines of a cluster have alike, and a newcomer is told: its networks, its ports and its domain. */
-public final class SharedSettings {
+public final class ClusterWideSettings {
     public static final Set<Setting> ALL = Set.of(
             Setting.CLUSTER_CIDR,
             Setting.NODE_CIDR_MASK,
@@ -19,7 +19,7 @@ public final class SharedSettings {
             Setting.NODE_PORT_RANGE,
             Setting.CLUSTER_DOMAIN);
 
-    private SharedSettings() {}
+    private ClusterWideSettings() {}
 
     /** @return without the IPv6 mask where pods have no IPv6 addresses: an earlier version refuses what it does not know */
     public static Map<Setting, String> of(Settings settings) {

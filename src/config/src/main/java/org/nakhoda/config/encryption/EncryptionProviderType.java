@@ -6,18 +6,18 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** The providers whose keys stand in the configuration. */
-public enum EncryptionProvider {
+public enum EncryptionProviderType {
     AESCBC(16, 24, 32),
     AESGCM(16, 24, 32),
     SECRETBOX(32);
 
     private final List<Integer> keyBytes;
 
-    EncryptionProvider(Integer... keyBytes) {
+    EncryptionProviderType(Integer... keyBytes) {
         this.keyBytes = List.of(keyBytes);
     }
 
-    static Optional<EncryptionProvider> named(String field) {
+    static Optional<EncryptionProviderType> named(String field) {
         return Arrays.stream(values()).filter(it -> it.field().equals(field)).findFirst();
     }
 

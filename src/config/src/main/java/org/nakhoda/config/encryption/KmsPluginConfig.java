@@ -8,7 +8,7 @@ import java.time.Duration;
  * @param socket the path of its Unix socket; {@code /@name} for an abstract one
  * @param timeout of each call
  */
-public record KmsPlugin(String name, String socket, Duration timeout) {
+public record KmsPluginConfig(String name, String socket, Duration timeout) {
     static final String PROVIDER = "kms";
 
     /** @param keyId what the plugin calls the key */

@@ -15,8 +15,8 @@ import org.nakhoda.config.settings.Setting;
 import org.nakhoda.config.settings.Settings;
 
 /** The settings of a process that has no command line for them. */
-public final class ProcessSettings {
-    private ProcessSettings() {}
+public final class SettingsWithoutCommandLine {
+    private SettingsWithoutCommandLine() {}
 
     /**
      * @param system the process's system properties

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.config.datadir.DataDirectoryLayout;
 import org.nakhoda.config.settings.Settings;
 
-class ProcessSettingsTest {
+class SettingsWithoutCommandLineTest {
     @TempDir
     Path home;
 
@@ -26,24 +26,24 @@ class ProcessSettingsTest {
         system.putAll(Map.of("nakhoda.settings", file.toString(), "nakhoda.api-port", "3", "nakhoda.apiport", "4"));
         Map<String, String> environment = Map.of("NAKHODA_KUBELET_PORT", "2", "NAKHODA_API_PORT", "2");
 
-        Settings settings = ProcessSettings.resolve(
+        Settings settings = SettingsWithoutCommandLine.resolve(
                 system, new SettingsResolver(environment, new HostDefaults(false, home, "here", "10.0.0.5")));
 
         assertThat(settings.apiServerForOthers()).hasToString("https://10.0.0.5:3");
         assertThat(settings.kubeletPort()).isEqualTo(2);
         assertThat(settings.clusterDomain()).isEqualTo("file.local");
         assertThat(settings.dataDir()).isEqualTo(home.resolve(".nakhoda"));
-        assertThat(ProcessSettings.unknown(system)).containsExactly("nakhoda.apiport");
-        assertThat(ProcessSettings.launched(system)).isFalse();
+        assertThat(SettingsWithoutCommandLine.unknown(system)).containsExactly("nakhoda.apiport");
+        assertThat(SettingsWithoutCommandLine.launched(system)).isFalse();
     }
 
     @Test
     void theLauncherIsKnownByItsFile() {
-        assertThat(ProcessSettings.launched(system)).isFalse();
+        assertThat(SettingsWithoutCommandLine.launched(system)).isFalse();
 
         system.put(
                 "nakhoda.settings", new DataDirectoryLayout(home).settingsFile().toString());
 
-        assertThat(ProcessSettings.launched(system)).isTrue();
+        assertThat(SettingsWithoutCommandLine.launched(system)).isTrue();
     }
 }

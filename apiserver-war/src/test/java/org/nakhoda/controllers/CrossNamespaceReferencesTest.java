@@ -12,7 +12,7 @@ import org.nakhoda.apiserver.testing.TestControllerManager;
 import org.nakhoda.apiserver.transport.invm.InVmControlPlane;
 import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.informer.Informers;
-import org.nakhoda.client.write.ReferenceLookup;
+import org.nakhoda.client.write.SafeReferenceLookup;
 
 /** Controllers and agents act with wide rights on names and uids that tenants wrote. */
 class CrossNamespaceReferencesTest {
@@ -79,9 +79,9 @@ class CrossNamespaceReferencesTest {
         try (KubernetesClient client = client()) {
             var objects = client.configMaps().inNamespace(namespace);
 
-            assertThat(ReferenceLookup.get(objects, "a")).isPresent();
+            assertThat(SafeReferenceLookup.get(objects, "a")).isPresent();
             assertThat(List.of("a#b", "a?pretty=true", "a/", "%61", "/", "..", "a b", ""))
-                    .allSatisfy(name -> assertThat(ReferenceLookup.get(objects, name))
+                    .allSatisfy(name -> assertThat(SafeReferenceLookup.get(objects, name))
                             .as(name)
                             .isEmpty());
         }

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
-import org.nakhoda.client.ControlPlane;
+import org.nakhoda.client.ClusterConnection;
 import org.nakhoda.client.component.LeaderElectedComponent;
 import org.nakhoda.client.informer.Informers;
 import org.nakhoda.client.reconcile.ControllerRunner;
@@ -83,7 +83,7 @@ public final class ControllerManager implements LeaderElectedComponent {
     private static final String ACCOUNTS = "system:serviceaccount:kube-system:";
 
     private final ReentrantLock lifecycleLock = new ReentrantLock();
-    private final ControlPlane controlPlane;
+    private final ClusterConnection controlPlane;
     private final Executor executor;
     private final InstantSource clock;
     private final ReconcileObserver observer;
@@ -128,7 +128,7 @@ public final class ControllerManager implements LeaderElectedComponent {
     }
 
     public ControllerManager(
-            ControlPlane controlPlane,
+            ClusterConnection controlPlane,
             Executor executor,
             InstantSource clock,
             ReconcileObserver observer,
@@ -140,7 +140,7 @@ public final class ControllerManager implements LeaderElectedComponent {
      * @param signingOnly run only the certificate signer, which needs the CA's key; the other controllers run in another process
      */
     public ControllerManager(
-            ControlPlane controlPlane,
+            ClusterConnection controlPlane,
             Executor executor,
             InstantSource clock,
             ReconcileObserver observer,

@@ -20,7 +20,7 @@ import org.nakhoda.apiserver.request.ResourcePath;
 import org.nakhoda.apiserver.routing.JaxRsRuntime;
 import org.nakhoda.apiserver.transport.http.HttpRequestHandler;
 import org.nakhoda.apiserver.transport.invm.InVmControlPlane;
-import org.nakhoda.client.ControlPlane;
+import org.nakhoda.client.ClusterConnection;
 import org.nakhoda.config.datadir.DataDirectoryLayout;
 import org.nakhoda.config.settings.Settings;
 import org.nakhoda.db.ClusterStores;
@@ -182,7 +182,7 @@ public final class Master implements HttpRequestHandler {
     }
 
     /** How the scheduler and the controllers in this process reach the cluster. */
-    public ControlPlane controlPlane() {
+    public ClusterConnection controlPlane() {
         return new InVmControlPlane(this::handle, this::leading, this::serving, executor);
     }
 

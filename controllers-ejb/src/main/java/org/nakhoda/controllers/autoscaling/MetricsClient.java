@@ -12,7 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.nakhoda.client.meta.Selectors;
 import org.nakhoda.client.write.ObjectPath;
-import org.nakhoda.client.write.RawObjects;
+import org.nakhoda.client.write.UntypedObjectClient;
 import org.nakhoda.controllers.scale.ScaleClient;
 import tools.jackson.databind.JsonNode;
 
@@ -25,12 +25,12 @@ final class MetricsClient {
     private static final Api CUSTOM = new Api("/apis/custom.metrics.k8s.io/v1beta2", "custom metrics API");
     private static final Api EXTERNAL = new Api("/apis/external.metrics.k8s.io/v1beta1", "external metrics API");
 
-    private final RawObjects objects;
+    private final UntypedObjectClient objects;
     private final ScaleClient scales;
 
     /** @param scales knows how kinds stand in URLs */
     MetricsClient(KubernetesClient client, ScaleClient scales) {
-        this.objects = new RawObjects(client);
+        this.objects = new UntypedObjectClient(client);
         this.scales = scales;
     }
 

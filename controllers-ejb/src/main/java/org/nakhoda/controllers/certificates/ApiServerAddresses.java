@@ -4,20 +4,20 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.ArrayList;
 import java.util.List;
 import org.nakhoda.api.net.IpPrefix;
-import org.nakhoda.client.write.RawObjects;
+import org.nakhoda.client.write.UntypedObjectClient;
 
 /** Reads where the API is served. Masters cannot be watched, and certificate requests are rare, so nothing is cached. */
 final class ApiServerAddresses {
     private static final String MASTERS = "/apis/nakhoda.org/v1/masters";
     private static final String SERVICE_CIDRS = "/apis/networking.k8s.io/v1/servicecidrs";
 
-    private final RawObjects objects;
+    private final UntypedObjectClient objects;
 
     /** @param address an IP address or a host name */
     record Master(String name, String address, int featureLevel) {}
 
     ApiServerAddresses(KubernetesClient client) {
-        this.objects = new RawObjects(client);
+        this.objects = new UntypedObjectClient(client);
     }
 
     List<Master> masters() {

@@ -10,16 +10,16 @@ import java.util.List;
 import java.util.Optional;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.client.write.ObjectPath;
-import org.nakhoda.client.write.RawObjects;
+import org.nakhoda.client.write.UntypedObjectClient;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** What has been decided about a request for a certificate, and how that is written. */
 final class CsrStatuses {
-    private final RawObjects objects;
+    private final UntypedObjectClient objects;
 
     CsrStatuses(KubernetesClient client) {
-        this.objects = new RawObjects(client);
+        this.objects = new UntypedObjectClient(client);
     }
 
     static boolean has(CertificateSigningRequest request, String type) {

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import org.nakhoda.api.validation.NameValidation;
 import org.nakhoda.api.x509.CertificateRequest;
-import org.nakhoda.client.certificate.NodeNameGroup;
+import org.nakhoda.client.certificate.JoinTokenNodeGroup;
 import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.informer.Lister;
 import org.nakhoda.client.queue.ObjectName;
@@ -28,7 +28,7 @@ import org.nakhoda.controllers.context.ControllerContext;
  * Approves nodes' requests for their own client certificate, if whoever asks may have that: {@code create} on
  * {@code certificatesigningrequests/selfnodeclient} for a node that renews its certificate, on {@code .../nodeclient} for a
  * machine that becomes a node. Unlike in Kubernetes, the latter does not cover the name of a master or of an existing node, so
- * that a join token cannot take over their identity. The exception is a token for one node ({@link NodeNameGroup}) that is not ready.
+ * that a join token cannot take over their identity. The exception is a token for one node ({@link JoinTokenNodeGroup}) that is not ready.
  * All other requests are left to people.
  */
 public final class NodeClientCsrApprover implements Reconciler<ObjectName> {
@@ -102,8 +102,8 @@ public final class NodeClientCsrApprover implements Reconciler<ObjectName> {
         if (NameValidation.subdomain(node) != null) {
             return Optional.of("the node name is not a valid DNS subdomain");
         }
-        boolean boundToNode = groups.contains(NodeNameGroup.of(node));
-        if (!boundToNode && NodeNameGroup.isAmong(groups)) {
+        boolean boundToNode = groups.contains(JoinTokenNodeGroup.of(node));
+        if (!boundToNode && JoinTokenNodeGroup.isAmong(groups)) {
             return Optional.of("the join token is restricted to a node name other than " + node);
         }
         if (locations.masters().stream().anyMatch(master -> master.name().equals(node))) {

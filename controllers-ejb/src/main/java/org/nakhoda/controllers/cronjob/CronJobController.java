@@ -27,7 +27,7 @@ import org.nakhoda.client.reconcile.ControllerRunner;
 import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
-import org.nakhoda.client.write.ReferenceLookup;
+import org.nakhoda.client.write.SafeReferenceLookup;
 import org.nakhoda.client.write.StatusEquality;
 import org.nakhoda.client.write.UidPreconditionDelete;
 import org.nakhoda.client.write.WriteErrors;
@@ -180,7 +180,7 @@ public final class CronJobController implements Reconciler<ObjectName> {
     }
 
     private Optional<Job> present(ObjectReference known) {
-        return ReferenceLookup.get(client.resources(Job.class).inNamespace(known.getNamespace()), known.getName())
+        return SafeReferenceLookup.get(client.resources(Job.class).inNamespace(known.getNamespace()), known.getName())
                 .filter(job -> job.getMetadata().getUid().equals(known.getUid()));
     }
 

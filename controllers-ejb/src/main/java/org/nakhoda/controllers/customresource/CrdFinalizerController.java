@@ -22,7 +22,7 @@ import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.client.write.ObjectPath;
-import org.nakhoda.client.write.RawObjects;
+import org.nakhoda.client.write.UntypedObjectClient;
 import org.nakhoda.controllers.context.ControllerContext;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -34,7 +34,7 @@ public final class CrdFinalizerController implements Reconciler<ObjectName> {
 
     private final Lister<CustomResourceDefinition> definitions;
     private final KubernetesClient client;
-    private final RawObjects objects;
+    private final UntypedObjectClient objects;
     private final InstantSource clock;
 
     private CrdFinalizerController(
@@ -42,7 +42,7 @@ public final class CrdFinalizerController implements Reconciler<ObjectName> {
         this.clock = clock;
         this.definitions = definitions;
         this.client = client;
-        this.objects = new RawObjects(client);
+        this.objects = new UntypedObjectClient(client);
     }
 
     public static ControllerRunner<ObjectName> runner(ControllerContext context) {

@@ -13,8 +13,8 @@ import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import java.util.Optional;
 import org.nakhoda.client.component.ComponentHost;
-import org.nakhoda.client.component.ComponentLifecycle;
-import org.nakhoda.client.component.ControlPlaneComponent;
+import org.nakhoda.client.component.ControlPlaneComponentType;
+import org.nakhoda.client.component.EjbComponentBridge;
 import org.nakhoda.controllers.ControllerManager;
 
 /**
@@ -32,7 +32,7 @@ public class ControllerManagerBean {
     @Resource
     private ManagedThreadFactory threads;
 
-    private ComponentLifecycle<ControllerManager> lifecycle;
+    private EjbComponentBridge<ControllerManager> lifecycle;
 
     /** Every second: starts the controllers if this process has become the leader, and stops them if it no longer is. */
     @Schedule(hour = "*", minute = "*", second = "*", persistent = false)
@@ -87,9 +87,9 @@ public class ControllerManagerBean {
         start(host, threads);
     }
 
-    ComponentLifecycle<ControllerManager> start(Instance<ComponentHost> hosts, ManagedThreadFactory threadFactory) {
-        lifecycle = new ComponentLifecycle<>(
-                ControlPlaneComponent.CONTROLLERS,
+    EjbComponentBridge<ControllerManager> start(Instance<ComponentHost> hosts, ManagedThreadFactory threadFactory) {
+        lifecycle = new EjbComponentBridge<>(
+                ControlPlaneComponentType.CONTROLLERS,
                 hosts.stream().findFirst(),
                 threadFactory,
                 context -> Optional.of(ControllerManagerFactory.create(context)));

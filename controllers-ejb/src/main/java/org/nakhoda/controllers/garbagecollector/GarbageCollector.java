@@ -20,8 +20,8 @@ import org.nakhoda.client.reconcile.ControllerRunner;
 import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
-import org.nakhoda.client.write.RawObjects;
 import org.nakhoda.client.write.UidPreconditionDelete;
+import org.nakhoda.client.write.UntypedObjectClient;
 import org.nakhoda.controllers.context.ControllerContext;
 import org.nakhoda.controllers.discovery.ServedResource;
 import org.nakhoda.controllers.garbagecollector.GarbageCollectionPlan.OwnerState;
@@ -38,14 +38,14 @@ public final class GarbageCollector implements Reconciler<String>, AutoCloseable
     private final OwnerGraph graph = new OwnerGraph();
     private final List<Consumer<String>> sinks = new CopyOnWriteArrayList<>();
     private final KubernetesClient client;
-    private final RawObjects objects;
+    private final UntypedObjectClient objects;
     private final EventRecorder events;
     private final ResourceInformers informers;
     private final ControllerRunner<String> runner;
 
     public GarbageCollector(ControllerContext context) {
         this.client = context.clientFor("generic-garbage-collector");
-        this.objects = new RawObjects(client);
+        this.objects = new UntypedObjectClient(client);
         this.events = context.events(client, "garbage-collector-controller");
         this.informers = new ResourceInformers(client, context.executor(), (resource, change) -> {
             for (String uid : graph.observe(resource, change)) {

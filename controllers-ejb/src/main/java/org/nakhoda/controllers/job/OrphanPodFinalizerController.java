@@ -16,7 +16,7 @@ import org.nakhoda.client.reconcile.ControllerRunner;
 import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
-import org.nakhoda.client.write.ReferenceLookup;
+import org.nakhoda.client.write.SafeReferenceLookup;
 import org.nakhoda.controllers.context.ControllerContext;
 import org.nakhoda.controllers.pod.PodOwners;
 
@@ -66,7 +66,7 @@ public final class OrphanPodFinalizerController implements Reconciler<ObjectName
                     || (jobs.get(owner.get())
                                     .filter(job -> OwnerReferences.isControlledBy(pod, job))
                                     .isPresent()
-                            || ReferenceLookup.get(
+                            || SafeReferenceLookup.get(
                                             client.resources(Job.class)
                                                     .inNamespace(owner.get().namespace()),
                                             owner.get().name())

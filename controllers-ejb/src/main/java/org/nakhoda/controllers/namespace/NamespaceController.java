@@ -21,7 +21,7 @@ import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.client.write.ObjectPath;
-import org.nakhoda.client.write.RawObjects;
+import org.nakhoda.client.write.UntypedObjectClient;
 import org.nakhoda.controllers.context.ControllerContext;
 import org.nakhoda.controllers.discovery.ResourceDiscovery;
 import org.nakhoda.controllers.discovery.ServedResource;
@@ -40,13 +40,13 @@ public final class NamespaceController implements Reconciler<ObjectName> {
 
     private final Lister<Namespace> namespaces;
     private final KubernetesClient client;
-    private final RawObjects objects;
+    private final UntypedObjectClient objects;
     private final InstantSource clock;
 
     private NamespaceController(Lister<Namespace> namespaces, KubernetesClient client, InstantSource clock) {
         this.namespaces = namespaces;
         this.client = client;
-        this.objects = new RawObjects(client);
+        this.objects = new UntypedObjectClient(client);
         this.clock = clock;
     }
 
@@ -119,7 +119,7 @@ public final class NamespaceController implements Reconciler<ObjectName> {
                                         + ObjectPath.segment(object.path("metadata")
                                                 .path("name")
                                                 .asString("")) + "?"
-                                        + RawObjects.WITH_DEPENDENTS,
+                                        + UntypedObjectClient.WITH_DEPENDENTS,
                                 "DELETE",
                                 null));
             }

@@ -15,7 +15,7 @@ import org.nakhoda.client.reconcile.ControllerRunner;
 import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.volume.PodVolumeClaims;
 import org.nakhoda.client.write.ObjectPath;
-import org.nakhoda.client.write.RawObjects;
+import org.nakhoda.client.write.UntypedObjectClient;
 import org.nakhoda.controllers.context.ControllerContext;
 
 /** A claim stays while a pod that has a node names it. Pods without a node cannot come to use a claim that is to go. */
@@ -48,7 +48,7 @@ public final class PvcProtection {
 
     private static boolean usedByStoredPod(PersistentVolumeClaim claim, KubernetesClient client) {
         AtomicBoolean used = new AtomicBoolean();
-        new RawObjects(client)
+        new UntypedObjectClient(client)
                 .each(ObjectPath.collection("v1", "pods", claim.getMetadata().getNamespace()), pod -> {
                     if (!used.get() && pod.path("spec").has("volumes")) {
                         used.set(uses(POD_READER.apply(Json.bytes(pod)), claim));

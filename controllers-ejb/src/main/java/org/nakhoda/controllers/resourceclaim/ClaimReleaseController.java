@@ -17,7 +17,7 @@ import org.nakhoda.client.reconcile.ControllerRunner;
 import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
-import org.nakhoda.client.write.ReferenceLookup;
+import org.nakhoda.client.write.SafeReferenceLookup;
 import org.nakhoda.client.write.UidPreconditionDelete;
 import org.nakhoda.controllers.context.ControllerContext;
 
@@ -78,7 +78,7 @@ public final class ClaimReleaseController implements Reconciler<ObjectName> {
         String namespace = claim.getMetadata().getNamespace();
         // the scheduler may have reserved the claim for a pod that the cache does not know yet
         return pods.get(new ObjectName(namespace, user.getName()))
-                .or(() -> ReferenceLookup.get(client.pods().inNamespace(namespace), user.getName()))
+                .or(() -> SafeReferenceLookup.get(client.pods().inNamespace(namespace), user.getName()))
                 .filter(it -> it.getMetadata().getUid().equals(user.getUid()) && !PodResourceClaims.isOver(it))
                 .isPresent();
     }

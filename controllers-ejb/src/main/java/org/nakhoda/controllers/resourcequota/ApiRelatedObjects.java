@@ -7,15 +7,15 @@ import java.util.Optional;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.quota.RelatedObjects;
 import org.nakhoda.api.validation.NameValidation;
-import org.nakhoda.client.write.RawObjects;
+import org.nakhoda.client.write.UntypedObjectClient;
 import tools.jackson.databind.JsonNode;
 
 /** Reads related objects from the API, each at most once during one recount. Uses only lists, as the controller's role allows. */
 final class ApiRelatedObjects implements RelatedObjects {
-    private final RawObjects objects;
+    private final UntypedObjectClient objects;
     private final Map<String, List<JsonNode>> read = new HashMap<>();
 
-    ApiRelatedObjects(RawObjects objects) {
+    ApiRelatedObjects(UntypedObjectClient objects) {
         this.objects = objects;
     }
 

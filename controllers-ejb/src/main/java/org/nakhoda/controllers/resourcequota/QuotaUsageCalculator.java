@@ -16,7 +16,7 @@ import org.nakhoda.api.quota.Quota;
 import org.nakhoda.api.quota.QuotaEvaluator;
 import org.nakhoda.api.quota.QuotaEvaluators;
 import org.nakhoda.api.quota.RelatedObjects;
-import org.nakhoda.client.write.RawObjects;
+import org.nakhoda.client.write.UntypedObjectClient;
 import org.nakhoda.controllers.discovery.ResourceDiscovery;
 import org.nakhoda.controllers.discovery.ServedResource;
 import tools.jackson.databind.JsonNode;
@@ -24,12 +24,12 @@ import tools.jackson.databind.JsonNode;
 /** Counts the objects of a namespace as they are now: asks the API, for a cache may be behind what quotas have booked. */
 final class QuotaUsageCalculator {
     private final KubernetesClient client;
-    private final RawObjects objects;
+    private final UntypedObjectClient objects;
     private volatile ResourceDiscovery discovery = new ResourceDiscovery(List.of(), Map.of());
 
     QuotaUsageCalculator(KubernetesClient client) {
         this.client = client;
-        this.objects = new RawObjects(client);
+        this.objects = new UntypedObjectClient(client);
     }
 
     /** The resources that a quota counts and the API serves. */

@@ -6,19 +6,19 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.nakhoda.client.write.ObjectPath;
-import org.nakhoda.client.write.RawObjects;
+import org.nakhoda.client.write.UntypedObjectClient;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Reads and writes {@code scale} subresources. */
 public final class ScaleClient {
-    private final RawObjects objects;
+    private final UntypedObjectClient objects;
 
     /** The resource of a kind, as it stands in URLs, by version and kind. */
     private final Map<String, String> plurals = new ConcurrentHashMap<>();
 
     public ScaleClient(KubernetesClient client) {
-        this.objects = new RawObjects(client);
+        this.objects = new UntypedObjectClient(client);
     }
 
     /**

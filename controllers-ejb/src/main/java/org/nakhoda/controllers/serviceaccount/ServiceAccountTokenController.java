@@ -20,7 +20,7 @@ import org.nakhoda.client.reconcile.ControllerRunner;
 import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
-import org.nakhoda.client.write.ReferenceLookup;
+import org.nakhoda.client.write.SafeReferenceLookup;
 import org.nakhoda.client.write.UidPreconditionDelete;
 import org.nakhoda.controllers.context.ControllerContext;
 
@@ -98,7 +98,7 @@ public final class ServiceAccountTokenController implements Reconciler<ObjectNam
         String namespace = secret.getMetadata().getNamespace();
         String name = annotation(secret, ACCOUNT);
         return account(secret, accounts)
-                .or(() -> ReferenceLookup.get(client.serviceAccounts().inNamespace(namespace), name)
+                .or(() -> SafeReferenceLookup.get(client.serviceAccounts().inNamespace(namespace), name)
                         .filter(account -> isMeant(secret, account)));
     }
 

@@ -9,7 +9,7 @@ import io.fabric8.kubernetes.api.model.storage.StorageClass;
 import java.util.Map;
 import java.util.Optional;
 import org.nakhoda.client.event.EventRecorder;
-import org.nakhoda.client.volume.DirectoryVolume;
+import org.nakhoda.client.volume.DirectoryVolumeConventions;
 import org.nakhoda.client.volume.StorageClasses;
 import org.nakhoda.client.volume.VolumeAnnotations;
 import org.nakhoda.client.volume.VolumeMatcher;
@@ -51,7 +51,7 @@ final class DirectoryProvisioner {
         String policy = storageClass.getReclaimPolicy();
         return new PersistentVolumeBuilder()
                 .withNewMetadata()
-                .withName(DirectoryVolume.volumeName(uid))
+                .withName(DirectoryVolumeConventions.volumeName(uid))
                 .addToAnnotations(VolumeAnnotations.PROVISIONED_BY, PROVISIONER)
                 .withFinalizers(FINALIZER)
                 .endMetadata()
@@ -64,7 +64,7 @@ final class DirectoryProvisioner {
                 .withPersistentVolumeReclaimPolicy(policy == null ? "Delete" : policy)
                 .withClaimRef(EventRecorder.reference(claim))
                 .withNewLocal()
-                .withPath(DirectoryVolume.path(uid))
+                .withPath(DirectoryVolumeConventions.path(uid))
                 .endLocal()
                 .withNewNodeAffinity()
                 .withNewRequired()
@@ -91,7 +91,8 @@ final class DirectoryProvisioner {
     static boolean made(PersistentVolume volume) {
         return VolumeAnnotations.of(volume, VolumeAnnotations.PROVISIONED_BY).equals(PROVISIONER)
                 && volume.getSpec().getLocal() != null
-                && DirectoryVolume.uid(volume.getSpec().getLocal().getPath()).isPresent();
+                && DirectoryVolumeConventions.uid(volume.getSpec().getLocal().getPath())
+                        .isPresent();
     }
 
     /** Whether the volume's affinity has the node's name, which unlike its labels the node cannot choose. */

@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.nakhoda.client.event.EventRecorder;
 import org.nakhoda.client.informer.Lister;
 import org.nakhoda.client.reconcile.Result;
-import org.nakhoda.client.volume.DirectoryVolume;
+import org.nakhoda.client.volume.DirectoryVolumeConventions;
 import org.nakhoda.client.volume.VolumeMatcher;
 import org.nakhoda.client.write.MergePatch;
 import org.nakhoda.client.write.UidPreconditionDelete;
@@ -53,7 +53,7 @@ final class DirectoryVolumeDeleter {
 
     Result carryOut(ReclaimPlan reclaim, PersistentVolume volume, Optional<Node> node) {
         switch (reclaim) {
-            case ASK_NODE -> annotate(node.orElseThrow(), uidOf(volume), DirectoryVolume.REMOVE);
+            case ASK_NODE -> annotate(node.orElseThrow(), uidOf(volume), DirectoryVolumeConventions.REMOVE);
             case FINISH -> {
                 // the word first: once the volume's object is gone, nobody would take the word away
                 annotate(node.orElseThrow(), uidOf(volume), null);
@@ -77,18 +77,20 @@ final class DirectoryVolumeDeleter {
 
     /** Takes away what a node still says of a volume that is gone. */
     void forget(String volume) {
-        DirectoryVolume.claimUid(volume).ifPresent(uid -> nodes.all().stream()
-                .filter(node -> !DirectoryVolume.word(node, uid).isEmpty())
+        DirectoryVolumeConventions.claimUid(volume).ifPresent(uid -> nodes.all().stream()
+                .filter(node -> !DirectoryVolumeConventions.word(node, uid).isEmpty())
                 .forEach(node -> annotate(node, uid, null)));
     }
 
     private static String uidOf(PersistentVolume volume) {
-        return DirectoryVolume.uid(volume.getSpec().getLocal().getPath()).orElseThrow();
+        return DirectoryVolumeConventions.uid(volume.getSpec().getLocal().getPath())
+                .orElseThrow();
     }
 
     private void annotate(Node node, String uid, String word) {
         MergePatch.of(node)
-                .metadata(metadata -> metadata.putObject("annotations").put(DirectoryVolume.annotation(uid), word))
+                .metadata(metadata ->
+                        metadata.putObject("annotations").put(DirectoryVolumeConventions.annotation(uid), word))
                 .send(client);
     }
 

@@ -25,7 +25,7 @@ import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.client.volume.PodVolumeClaims;
 import org.nakhoda.client.volume.StorageClasses;
 import org.nakhoda.client.volume.VolumeAnnotations;
-import org.nakhoda.client.write.ReferenceLookup;
+import org.nakhoda.client.write.SafeReferenceLookup;
 import org.nakhoda.client.write.StatusEquality;
 import org.nakhoda.controllers.context.ControllerContext;
 import org.nakhoda.controllers.pod.PodStatusAccessors;
@@ -162,7 +162,7 @@ public final class PersistentVolumeClaimController implements Reconciler<ObjectN
         }
         return volumes
                 .get(ObjectName.clusterScoped(name))
-                .or(() -> ReferenceLookup.get(client.persistentVolumes(), name))
+                .or(() -> SafeReferenceLookup.get(client.persistentVolumes(), name))
                 .stream()
                 .toList();
     }

@@ -20,11 +20,11 @@ import org.nakhoda.client.reconcile.ControllerRunner;
 import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
-import org.nakhoda.client.volume.DirectoryVolume;
+import org.nakhoda.client.volume.DirectoryVolumeConventions;
 import org.nakhoda.client.volume.PodVolumeClaims;
 import org.nakhoda.client.volume.VolumeAnnotations;
 import org.nakhoda.client.write.MergePatch;
-import org.nakhoda.client.write.ReferenceLookup;
+import org.nakhoda.client.write.SafeReferenceLookup;
 import org.nakhoda.client.write.StatusEquality;
 import org.nakhoda.controllers.context.ControllerContext;
 
@@ -96,8 +96,8 @@ public final class PersistentVolumeController implements Reconciler<ObjectName> 
         return annotations == null
                 ? Stream.empty()
                 : annotations.keySet().stream()
-                        .flatMap(name -> DirectoryVolume.annotated(name).stream())
-                        .map(uid -> ObjectName.clusterScoped(DirectoryVolume.volumeName(uid)));
+                        .flatMap(name -> DirectoryVolumeConventions.annotated(name).stream())
+                        .map(uid -> ObjectName.clusterScoped(DirectoryVolumeConventions.volumeName(uid)));
     }
 
     @Override
@@ -121,7 +121,7 @@ public final class PersistentVolumeController implements Reconciler<ObjectName> 
     }
 
     private void markIfUsed(PersistentVolume volume) {
-        if (!DirectoryProvisioner.made(volume) || VolumeAnnotations.has(volume, DirectoryVolume.USED)) {
+        if (!DirectoryProvisioner.made(volume) || VolumeAnnotations.has(volume, DirectoryVolumeConventions.USED)) {
             return;
         }
         ObjectReference claim = volume.getSpec().getClaimRef();
@@ -133,7 +133,7 @@ public final class PersistentVolumeController implements Reconciler<ObjectName> 
         if (used) {
             MergePatch.of(volume)
                     .ifUnchanged()
-                    .metadata(metadata -> metadata.putObject("annotations").put(DirectoryVolume.USED, "yes"))
+                    .metadata(metadata -> metadata.putObject("annotations").put(DirectoryVolumeConventions.USED, "yes"))
                     .send(client);
         }
     }
@@ -146,7 +146,7 @@ public final class PersistentVolumeController implements Reconciler<ObjectName> 
         }
         return claims.get(new ObjectName(owner.getNamespace(), owner.getName()))
                 .filter(claim -> claim.getMetadata().getUid().equals(owner.getUid()))
-                .or(() -> ReferenceLookup.get(
+                .or(() -> SafeReferenceLookup.get(
                                 client.persistentVolumeClaims().inNamespace(owner.getNamespace()), owner.getName())
                         .filter(claim -> claim.getMetadata().getUid().equals(owner.getUid())));
     }

@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import java.util.Optional;
 import org.nakhoda.client.meta.OwnerReferences;
-import org.nakhoda.client.volume.DirectoryVolume;
+import org.nakhoda.client.volume.DirectoryVolumeConventions;
 import org.nakhoda.client.volume.VolumeAnnotations;
 
 /** What is to be done with a volume whose claim is gone. */
@@ -53,10 +53,11 @@ enum ReclaimPlan {
         if (node.isEmpty()) {
             return deleted ? LET_GO : MISS_NODE;
         }
-        String uid = DirectoryVolume.uid(volume.getSpec().getLocal().getPath()).orElseThrow();
-        return switch (DirectoryVolume.word(node.get(), uid)) {
-            case DirectoryVolume.REMOVED -> FINISH;
-            case DirectoryVolume.REMOVE -> AWAIT_NODE;
+        String uid = DirectoryVolumeConventions.uid(volume.getSpec().getLocal().getPath())
+                .orElseThrow();
+        return switch (DirectoryVolumeConventions.word(node.get(), uid)) {
+            case DirectoryVolumeConventions.REMOVED -> FINISH;
+            case DirectoryVolumeConventions.REMOVE -> AWAIT_NODE;
             default -> ASK_NODE;
         };
     }

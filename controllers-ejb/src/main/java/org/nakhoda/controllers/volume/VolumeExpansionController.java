@@ -18,7 +18,7 @@ import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.client.volume.VolumeAnnotations;
 import org.nakhoda.client.write.MergePatch;
-import org.nakhoda.client.write.ReferenceLookup;
+import org.nakhoda.client.write.SafeReferenceLookup;
 import org.nakhoda.client.write.StatusEquality;
 import org.nakhoda.controllers.context.ControllerContext;
 
@@ -59,7 +59,7 @@ public final class VolumeExpansionController implements Reconciler<ObjectName> {
         if (claim.isEmpty()) {
             return Result.done();
         }
-        PersistentVolume volume = ReferenceLookup.get(
+        PersistentVolume volume = SafeReferenceLookup.get(
                         client.persistentVolumes(), claim.get().getSpec().getVolumeName())
                 .orElse(null);
         if (volume == null) {

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.nakhoda.client.volume.DirectoryVolume;
+import org.nakhoda.client.volume.DirectoryVolumeConventions;
 import org.nakhoda.client.volume.VolumeAnnotations;
 
 class ClaimPlanTest {
@@ -148,7 +148,7 @@ class ClaimPlanTest {
 
         PersistentVolume made = ((ClaimStep.Provision) step).volume();
         assertThat(made.getMetadata().getName()).isEqualTo("pvc-c1");
-        assertThat(made.getSpec().getLocal().getPath()).isEqualTo(DirectoryVolume.path("c1"));
+        assertThat(made.getSpec().getLocal().getPath()).isEqualTo(DirectoryVolumeConventions.path("c1"));
         assertThat(made.getSpec().getPersistentVolumeReclaimPolicy()).isEqualTo("Delete");
         assertThat(next(claim("standard", Map.of(VolumeAnnotations.SELECTED_NODE, "n1")), made))
                 .isEqualTo(new ClaimStep.Bind(made));

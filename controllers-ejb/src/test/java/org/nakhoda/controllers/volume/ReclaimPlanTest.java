@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.nakhoda.client.volume.DirectoryVolume;
+import org.nakhoda.client.volume.DirectoryVolumeConventions;
 import org.nakhoda.client.volume.VolumeAnnotations;
 import org.nakhoda.controllers.LaggingApiServer;
 
@@ -30,7 +30,8 @@ class ReclaimPlanTest {
             node(null));
 
     private static Node node(String word) {
-        return ClaimPlanTest.node("n1", word == null ? Map.of() : Map.of(DirectoryVolume.annotation("c1"), word));
+        return ClaimPlanTest.node(
+                "n1", word == null ? Map.of() : Map.of(DirectoryVolumeConventions.annotation("c1"), word));
     }
 
     private ReclaimPlan reclaim(PersistentVolume volume, String word) {
@@ -86,13 +87,13 @@ class ReclaimPlanTest {
         api.put(pod);
         api.start(PersistentVolumeController.runner(api.context()));
         api.catchUp();
-        assertThat(api.all("/api/v1/persistentvolumes").toString()).doesNotContain(DirectoryVolume.USED);
+        assertThat(api.all("/api/v1/persistentvolumes").toString()).doesNotContain(DirectoryVolumeConventions.USED);
 
         pod.getStatus().getContainerStatuses().get(0).setContainerID("containerd://1");
         api.put(pod);
         api.catchUp();
 
-        assertThat(api.all("/api/v1/persistentvolumes").toString()).contains(DirectoryVolume.USED);
+        assertThat(api.all("/api/v1/persistentvolumes").toString()).contains(DirectoryVolumeConventions.USED);
     }
 
     @Test
@@ -110,8 +111,8 @@ class ReclaimPlanTest {
     @Test
     void theObjectOfADirectoryGoesOnlyWhenTheNodeHasRemovedIt() {
         assertThat(reclaim(directory, null)).isEqualTo(ReclaimPlan.ASK_NODE);
-        assertThat(reclaim(directory, DirectoryVolume.REMOVE)).isEqualTo(ReclaimPlan.AWAIT_NODE);
-        assertThat(reclaim(directory, DirectoryVolume.REMOVED)).isEqualTo(ReclaimPlan.FINISH);
+        assertThat(reclaim(directory, DirectoryVolumeConventions.REMOVE)).isEqualTo(ReclaimPlan.AWAIT_NODE);
+        assertThat(reclaim(directory, DirectoryVolumeConventions.REMOVED)).isEqualTo(ReclaimPlan.FINISH);
     }
 
     @Test

@@ -10,18 +10,18 @@ import java.util.Optional;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.x509.Pem;
 import org.nakhoda.client.certificate.KubeletCa;
-import org.nakhoda.client.write.RawObjects;
+import org.nakhoda.client.write.UntypedObjectClient;
 import org.nakhoda.host.certificate.CertificateRequestWithKey;
 import tools.jackson.databind.JsonNode;
 
 /** Submits CertificateSigningRequests with the node's own identity. */
 public final class NodeCsrClient implements CertificateRequestWithKey.Requests {
     private final KubernetesClient client;
-    private final RawObjects objects;
+    private final UntypedObjectClient objects;
 
     public NodeCsrClient(KubernetesClient client) {
         this.client = client;
-        this.objects = new RawObjects(client);
+        this.objects = new UntypedObjectClient(client);
     }
 
     @Override

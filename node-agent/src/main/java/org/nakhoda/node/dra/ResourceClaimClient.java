@@ -7,7 +7,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.nakhoda.client.write.ReferenceLookup;
+import org.nakhoda.client.write.SafeReferenceLookup;
 
 /** The API requests that DRA needs on the node. A call that fails throws {@link KubernetesClientException}. */
 public interface ResourceClaimClient {
@@ -22,7 +22,8 @@ public interface ResourceClaimClient {
         return new ResourceClaimClient() {
             @Override
             public Optional<ResourceClaim> claim(String namespace, String name) {
-                return ReferenceLookup.get(client.resources(ResourceClaim.class).inNamespace(namespace), name);
+                return SafeReferenceLookup.get(
+                        client.resources(ResourceClaim.class).inNamespace(namespace), name);
             }
 
             @Override

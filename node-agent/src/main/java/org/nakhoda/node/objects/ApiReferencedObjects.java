@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.nakhoda.client.meta.Timestamps;
-import org.nakhoda.client.write.ReferenceLookup;
+import org.nakhoda.client.write.SafeReferenceLookup;
 import org.nakhoda.node.runtime.PodIdentity;
 
 /**
@@ -65,34 +65,35 @@ public final class ApiReferencedObjects implements ReferencedObjects {
     public Optional<ConfigMap> configMap(String namespace, String name) {
         return recent(
                 new Key(ConfigMap.class, namespace, name),
-                () -> ReferenceLookup.get(client.configMaps().inNamespace(namespace), name));
+                () -> SafeReferenceLookup.get(client.configMaps().inNamespace(namespace), name));
     }
 
     @Override
     public Optional<Secret> secret(String namespace, String name) {
         return recent(
                 new Key(Secret.class, namespace, name),
-                () -> ReferenceLookup.get(client.secrets().inNamespace(namespace), name));
+                () -> SafeReferenceLookup.get(client.secrets().inNamespace(namespace), name));
     }
 
     @Override
     public Optional<PersistentVolumeClaim> claim(String namespace, String name) {
         return recent(
                 new Key(PersistentVolumeClaim.class, namespace, name),
-                () -> ReferenceLookup.get(client.persistentVolumeClaims().inNamespace(namespace), name));
+                () -> SafeReferenceLookup.get(client.persistentVolumeClaims().inNamespace(namespace), name));
     }
 
     @Override
     public Optional<PersistentVolume> volume(String name) {
         return recent(
-                new Key(PersistentVolume.class, "", name), () -> ReferenceLookup.get(client.persistentVolumes(), name));
+                new Key(PersistentVolume.class, "", name),
+                () -> SafeReferenceLookup.get(client.persistentVolumes(), name));
     }
 
     /** The handler of a RuntimeClass. */
     public Optional<String> handler(String runtimeClass) {
         return recent(
                         new Key(RuntimeClass.class, "", runtimeClass),
-                        () -> ReferenceLookup.get(client.resources(RuntimeClass.class), runtimeClass))
+                        () -> SafeReferenceLookup.get(client.resources(RuntimeClass.class), runtimeClass))
                 .map(RuntimeClass::getHandler);
     }
 
@@ -100,7 +101,7 @@ public final class ApiReferencedObjects implements ReferencedObjects {
     public Optional<CSIDriverSpec> driver(String name) {
         return recent(
                         new Key(CSIDriver.class, "", name),
-                        () -> ReferenceLookup.get(client.resources(CSIDriver.class), name))
+                        () -> SafeReferenceLookup.get(client.resources(CSIDriver.class), name))
                 .map(CSIDriver::getSpec);
     }
 

@@ -12,9 +12,9 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 import org.nakhoda.api.networking.NetworkPodKind;
 import org.nakhoda.client.connect.ClientSerialization;
-import org.nakhoda.client.informer.ExtractInformer;
+import org.nakhoda.client.informer.ProjectingInformer;
 import org.nakhoda.client.write.ObjectPath;
-import org.nakhoda.client.write.RawObjects;
+import org.nakhoda.client.write.UntypedObjectClient;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,7 +48,7 @@ final class RemotePods implements AutoCloseable {
 
     /** Null while nobody wants to know. */
     @GuardedBy("informerLock")
-    private ExtractInformer<NetworkPod> informer;
+    private ProjectingInformer<NetworkPod> informer;
 
     @GuardedBy("informerLock")
     private boolean closed;
@@ -93,7 +93,7 @@ final class RemotePods implements AutoCloseable {
         }
         synchronized (informerLock) {
             if (informer == null && !closed) {
-                informer = new ExtractInformer<>(client, PATH, executor, reader(), changed);
+                informer = new ProjectingInformer<>(client, PATH, executor, reader(), changed);
                 informer.start();
             }
         }
@@ -102,7 +102,7 @@ final class RemotePods implements AutoCloseable {
 
     private boolean isShown() {
         try {
-            return new RawObjects(client).get(PATH + "?limit=1").isPresent();
+            return new UntypedObjectClient(client).get(PATH + "?limit=1").isPresent();
         } catch (KubernetesClientException e) {
             if (e.getCode() == HttpURLConnection.HTTP_FORBIDDEN) {
                 return false;

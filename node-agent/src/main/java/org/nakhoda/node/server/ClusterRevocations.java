@@ -15,9 +15,9 @@ import org.nakhoda.api.revocation.IssuedCertificate;
 import org.nakhoda.api.revocation.IssuedCertificateKind;
 import org.nakhoda.api.revocation.Revocation;
 import org.nakhoda.api.revocation.RevocationKind;
-import org.nakhoda.client.informer.ExtractInformer;
+import org.nakhoda.client.informer.ProjectingInformer;
 import org.nakhoda.client.queue.ObjectName;
-import org.nakhoda.client.write.RawObjects;
+import org.nakhoda.client.write.UntypedObjectClient;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,21 +34,21 @@ public final class ClusterRevocations implements Revocation.Lookup, AutoCloseabl
     private final Executor executor;
     private final RetryDelays retries = new RetryDelays(RETRY);
     private final CertificateAccess access = new CertificateAccess(this);
-    private final ExtractInformer<Revocation> revocations;
-    private final ExtractInformer<IssuedCertificate> inUse;
+    private final ProjectingInformer<Revocation> revocations;
+    private final ProjectingInformer<IssuedCertificate> inUse;
     private volatile boolean closed;
 
     /** @param executor may block */
     public ClusterRevocations(KubernetesClient client, Executor executor) {
         this.client = client;
         this.executor = executor;
-        this.revocations = new ExtractInformer<>(
+        this.revocations = new ProjectingInformer<>(
                 client,
                 RevocationKind.PATH,
                 executor,
                 json -> Optional.of(Revocation.read(Json.parse(json))),
                 this::changed);
-        this.inUse = new ExtractInformer<>(
+        this.inUse = new ProjectingInformer<>(
                 client,
                 IssuedCertificateKind.PATH,
                 IssuedCertificateKind.IN_USE + "=true",
@@ -70,7 +70,9 @@ public final class ClusterRevocations implements Revocation.Lookup, AutoCloseabl
         }
         Duration retry = RETRY_UNSUPPORTED;
         try {
-            if (new RawObjects(client).get(RevocationKind.PATH + "?limit=1").isPresent()) {
+            if (new UntypedObjectClient(client)
+                    .get(RevocationKind.PATH + "?limit=1")
+                    .isPresent()) {
                 revocations.start();
                 inUse.start();
                 return;

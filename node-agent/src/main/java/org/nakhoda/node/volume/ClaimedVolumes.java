@@ -10,7 +10,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.nakhoda.client.volume.DirectoryVolume;
+import org.nakhoda.client.volume.DirectoryVolumeConventions;
 import org.nakhoda.client.volume.VolumeAnnotations;
 import org.nakhoda.node.event.PodEvents;
 import org.nakhoda.node.objects.ReferencedObjects;
@@ -83,7 +83,7 @@ final class ClaimedVolumes {
                     name + " is of a type that this node does not support; it supports csi, hostPath and local");
         }
         String path = volume.getSpec().getLocal().getPath();
-        Optional<String> uid = DirectoryVolume.uid(path);
+        Optional<String> uid = DirectoryVolumeConventions.uid(path);
         return uid.isPresent() ? directory(volume, uid.get()) : HostPaths.resolve(path, "Directory");
     }
 
@@ -95,7 +95,7 @@ final class ClaimedVolumes {
         Path directory = files.persistent(claimUid);
         Path marker = files.createdMarker(claimUid);
         if (!Files.exists(directory)) {
-            if (Files.exists(marker) || VolumeAnnotations.has(volume, DirectoryVolume.USED)) {
+            if (Files.exists(marker) || VolumeAnnotations.has(volume, DirectoryVolumeConventions.USED)) {
                 throw new VolumeException("the directory " + directory + " of persistentvolume \""
                         + volume.getMetadata().getName() + "\" is missing on this node. Mount its disk or restore its"
                         + " files. To start again with an empty volume, run on the node: mkdir -p -m 777 " + directory);

@@ -9,13 +9,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
-import org.nakhoda.client.volume.DirectoryVolume;
+import org.nakhoda.client.volume.DirectoryVolumeConventions;
 import org.nakhoda.client.write.MergePatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Removes the directories of volumes that were given up, as {@link DirectoryVolume} says. What fails or is interrupted is done again
+ * Removes the directories of volumes that were given up, as {@link DirectoryVolumeConventions} says. What fails or is interrupted is done again
  * when the node is seen next, which is never long.
  */
 public final class VolumeDirectoryRemover {
@@ -36,8 +36,8 @@ public final class VolumeDirectoryRemover {
         return annotations == null
                 ? List.of()
                 : annotations.entrySet().stream()
-                        .filter(entry -> DirectoryVolume.REMOVE.equals(entry.getValue()))
-                        .flatMap(entry -> DirectoryVolume.annotated(entry.getKey()).stream())
+                        .filter(entry -> DirectoryVolumeConventions.REMOVE.equals(entry.getValue()))
+                        .flatMap(entry -> DirectoryVolumeConventions.annotated(entry.getKey()).stream())
                         .sorted()
                         .toList();
     }
@@ -57,9 +57,9 @@ public final class VolumeDirectoryRemover {
                 latest = MergePatch.of(latest)
                         .ifUnchanged()
                         .metadata(metadata -> metadata.putObject("annotations")
-                                .put(DirectoryVolume.annotation(uid), DirectoryVolume.REMOVED))
+                                .put(DirectoryVolumeConventions.annotation(uid), DirectoryVolumeConventions.REMOVED))
                         .send(client);
-                LOG.info("Removed the directory of volume {}", DirectoryVolume.volumeName(uid));
+                LOG.info("Removed the directory of volume {}", DirectoryVolumeConventions.volumeName(uid));
             }
         } catch (KubernetesClientException e) {
             LOG.debug("Failed to report removed volume directories, retrying: {}", e.toString());
@@ -73,14 +73,19 @@ public final class VolumeDirectoryRemover {
         Path directory = files.persistent(claimUid);
         try {
             if (files.isClaimedByAPod(directory)) {
-                LOG.debug("Volume {} is still used by a pod on this node", DirectoryVolume.volumeName(claimUid));
+                LOG.debug(
+                        "Volume {} is still used by a pod on this node",
+                        DirectoryVolumeConventions.volumeName(claimUid));
                 return false;
             }
             DirectoryTrees.delete(directory);
             Files.deleteIfExists(files.createdMarker(claimUid));
             return true;
         } catch (IOException e) {
-            LOG.warn("Failed to remove volume {}, retrying: {}", DirectoryVolume.volumeName(claimUid), e.getMessage());
+            LOG.warn(
+                    "Failed to remove volume {}, retrying: {}",
+                    DirectoryVolumeConventions.volumeName(claimUid),
+                    e.getMessage());
             return false;
         }
     }

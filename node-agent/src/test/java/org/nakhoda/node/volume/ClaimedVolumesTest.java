@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.nakhoda.client.volume.DirectoryVolume;
+import org.nakhoda.client.volume.DirectoryVolumeConventions;
 import org.nakhoda.client.volume.VolumeAnnotations;
 import org.nakhoda.host.datadir.Mount;
 import org.nakhoda.node.event.PodEvents;
@@ -114,28 +114,28 @@ class ClaimedVolumesTest {
 
     @Test
     void aDirectoryIsMadeForTheFirstPodAndKeepsWhatIsInIt() throws Exception {
-        Path made = prepare("n1", local(DirectoryVolume.path("c1")));
+        Path made = prepare("n1", local(DirectoryVolumeConventions.path("c1")));
         Files.writeString(made.resolve("file"), "kept");
 
         assertThat(made).isEqualTo(data.resolve("volumes/c1"));
         assertThat(FileModes.get(made)).isEqualTo(0777);
-        assertThat(prepare("n1", local(DirectoryVolume.path("c1"))).resolve("file"))
+        assertThat(prepare("n1", local(DirectoryVolumeConventions.path("c1"))).resolve("file"))
                 .hasContent("kept");
         assertThat(VolumeManager.isReadOnly(pod, "data")).isTrue();
     }
 
     @Test
     void aDirectoryThatHasExistedIsNeverCreatedAgain() throws Exception {
-        Path directory = prepare("n1", local(DirectoryVolume.path("c1")));
+        Path directory = prepare("n1", local(DirectoryVolumeConventions.path("c1")));
         unmount();
         DirectoryTrees.delete(data.resolve("volumes"));
 
-        assertThatThrownBy(() -> prepare("n1", local(DirectoryVolume.path("c1"))))
+        assertThatThrownBy(() -> prepare("n1", local(DirectoryVolumeConventions.path("c1"))))
                 .hasMessageContaining(directory + " of persistentvolume \"v\" is missing");
 
         DirectoryTrees.delete(data.resolve("node"));
-        PersistentVolume restored = local(DirectoryVolume.path("c1"));
-        restored.getMetadata().setAnnotations(Map.of(DirectoryVolume.USED, "yes"));
+        PersistentVolume restored = local(DirectoryVolumeConventions.path("c1"));
+        restored.getMetadata().setAnnotations(Map.of(DirectoryVolumeConventions.USED, "yes"));
         assertThatThrownBy(() -> prepare("n1", restored)).hasMessageContaining("is missing");
         assertThat(directory).doesNotExist();
 
@@ -169,7 +169,7 @@ class ClaimedVolumesTest {
     @ParameterizedTest
     @CsvSource({"4321, [4321]", "staff, []", "-1, []", "4294967296, []"})
     void theGroupOfAVolumesAnnotationIsSavedWithThePod(String annotation, String groups) throws Exception {
-        PersistentVolume volume = local(DirectoryVolume.path("c1"));
+        PersistentVolume volume = local(DirectoryVolumeConventions.path("c1"));
         volume.getMetadata().setAnnotations(Map.of("pv.beta.kubernetes.io/gid", annotation));
         PodFiles files = PodFiles.under(data);
 
@@ -195,7 +195,7 @@ class ClaimedVolumesTest {
                         .build());
         VolumeManager volumes = new VolumeManager(
                 PodFiles.under(data),
-                new OneClaim(local(DirectoryVolume.path("c1"))),
+                new OneClaim(local(DirectoryVolumeConventions.path("c1"))),
                 () -> Optional.of(node("n1", Map.of())),
                 CsiMountedVolumes.NONE,
                 PodEvents.NONE);
@@ -220,7 +220,7 @@ class ClaimedVolumesTest {
 
     @Test
     void whereAVolumeIsCanBeToldWithoutTheCluster() throws Exception {
-        Path made = prepare("n1", local(DirectoryVolume.path("c1")));
+        Path made = prepare("n1", local(DirectoryVolumeConventions.path("c1")));
 
         ClaimedVolumes alone = new ClaimedVolumes(PodFiles.under(data), null, Optional::empty, PodEvents.NONE);
 
@@ -230,7 +230,7 @@ class ClaimedVolumesTest {
 
     @Test
     void noDirectoryIsMadeOnAnotherNodeNorWhereAnAdministratorsIsMissing() {
-        assertThatThrownBy(() -> prepare("n2", local(DirectoryVolume.path("c1"))))
+        assertThatThrownBy(() -> prepare("n2", local(DirectoryVolumeConventions.path("c1"))))
                 .hasMessageContaining("not on this node");
         assertThatThrownBy(() -> prepare("n1", local(data.resolve("disk").toString())))
                 .hasMessageContaining("is not a directory");
@@ -242,14 +242,14 @@ class ClaimedVolumesTest {
         Node asked = node(
                 "n1",
                 Map.of(
-                        DirectoryVolume.annotation("c1"),
-                        DirectoryVolume.REMOVE,
-                        DirectoryVolume.annotation("c2"),
-                        DirectoryVolume.REMOVED,
-                        DirectoryVolume.annotation("../../etc"),
-                        DirectoryVolume.REMOVE,
+                        DirectoryVolumeConventions.annotation("c1"),
+                        DirectoryVolumeConventions.REMOVE,
+                        DirectoryVolumeConventions.annotation("c2"),
+                        DirectoryVolumeConventions.REMOVED,
+                        DirectoryVolumeConventions.annotation("../../etc"),
+                        DirectoryVolumeConventions.REMOVE,
                         "example.com/c3",
-                        DirectoryVolume.REMOVE));
+                        DirectoryVolumeConventions.REMOVE));
 
         assertThat(VolumeDirectoryRemover.wanted(asked)).containsExactly("c1");
     }
@@ -307,7 +307,7 @@ class ClaimedVolumesTest {
 
     @Test
     void aDirectoryIsNotRemovedWhileAPodStillHasIt() throws Exception {
-        Path directory = prepare("n1", local(DirectoryVolume.path("c1")));
+        Path directory = prepare("n1", local(DirectoryVolumeConventions.path("c1")));
         PodFiles files = PodFiles.under(data);
         VolumeDirectoryRemover removals = new VolumeDirectoryRemover(files, null);
 
@@ -321,9 +321,9 @@ class ClaimedVolumesTest {
 
     @Test
     void aClaimThatNamesTheVolumeOfAnEarlierClaimOrOfAnotherNamespaceGetsNothing() {
-        PersistentVolume earlier = local(DirectoryVolume.path("c0"));
+        PersistentVolume earlier = local(DirectoryVolumeConventions.path("c0"));
         earlier.getSpec().getClaimRef().setUid("c0");
-        PersistentVolume foreign = local(DirectoryVolume.path("c0"));
+        PersistentVolume foreign = local(DirectoryVolumeConventions.path("c0"));
         foreign.getSpec().getClaimRef().setNamespace("bank");
 
         assertThatThrownBy(() -> prepare("n1", earlier)).hasMessageContaining("bound to another claim");
@@ -350,7 +350,7 @@ class ClaimedVolumesTest {
         PodFiles files = PodFiles.under(data);
         ClaimedVolumes volumes = new ClaimedVolumes(
                 files,
-                new OneClaim(local(DirectoryVolume.path("c1"))),
+                new OneClaim(local(DirectoryVolumeConventions.path("c1"))),
                 () -> Optional.of(node("n1", Map.of())),
                 PodEvents.NONE);
         Volume volume = pod.getSpec().getVolumes().get(0);

@@ -8,8 +8,8 @@ import org.nakhoda.api.json.Json;
 import org.nakhoda.client.event.EventRecorder;
 import org.nakhoda.client.meta.Timestamps;
 import org.nakhoda.client.write.MergePatch;
-import org.nakhoda.client.write.RawObjects;
 import org.nakhoda.client.write.UidPreconditionDelete;
+import org.nakhoda.client.write.UntypedObjectClient;
 import org.nakhoda.scheduler.cycle.Preemptor;
 import org.nakhoda.scheduler.snapshot.PodInfo;
 import tools.jackson.databind.node.ObjectNode;
@@ -17,13 +17,13 @@ import tools.jackson.databind.node.ObjectNode;
 /** Evicts the victims of preemption through the API. */
 public final class ApiPreemptor implements Preemptor {
     private final KubernetesClient client;
-    private final RawObjects objects;
+    private final UntypedObjectClient objects;
     private final Function<PodInfo, EventRecorder> events;
     private final InstantSource clock;
 
     public ApiPreemptor(KubernetesClient client, Function<PodInfo, EventRecorder> events, InstantSource clock) {
         this.client = client;
-        this.objects = new RawObjects(client);
+        this.objects = new UntypedObjectClient(client);
         this.events = events;
         this.clock = clock;
     }

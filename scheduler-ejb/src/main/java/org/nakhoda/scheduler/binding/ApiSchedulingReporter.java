@@ -13,7 +13,7 @@ import java.util.function.UnaryOperator;
 import org.nakhoda.api.scheduling.PodSchedulingKind;
 import org.nakhoda.client.event.EventRecorder;
 import org.nakhoda.client.informer.Lister;
-import org.nakhoda.client.write.RawObjects;
+import org.nakhoda.client.write.UntypedObjectClient;
 import org.nakhoda.scheduler.cycle.BoundedExecutor;
 import org.nakhoda.scheduler.cycle.SchedulingReporter;
 import org.nakhoda.scheduler.explain.SchedulingExplanation;
@@ -29,7 +29,7 @@ import tools.jackson.databind.JsonNode;
 public final class ApiSchedulingReporter implements SchedulingReporter {
     private static final Logger LOG = LoggerFactory.getLogger(ApiSchedulingReporter.class);
 
-    private final RawObjects objects;
+    private final UntypedObjectClient objects;
     private final Function<PodInfo, EventRecorder> events;
     private final PendingPodStatusWriter statuses;
     private final BoundedExecutor lane;
@@ -42,7 +42,7 @@ public final class ApiSchedulingReporter implements SchedulingReporter {
             Function<PodInfo, EventRecorder> events,
             BoundedExecutor lane,
             InstantSource clock) {
-        this.objects = new RawObjects(client);
+        this.objects = new UntypedObjectClient(client);
         this.events = events;
         this.statuses = new PendingPodStatusWriter(client, pods, lane, clock);
         this.lane = lane;

@@ -5,17 +5,17 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.client.write.ObjectPath;
-import org.nakhoda.client.write.RawObjects;
+import org.nakhoda.client.write.UntypedObjectClient;
 import org.nakhoda.scheduler.framework.BindingPlugin;
 import org.nakhoda.scheduler.snapshot.PodInfo;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Binds by the pod's {@code binding} subresource, which refuses a pod that is bound or replaced meanwhile. */
 public final class DefaultBinder implements BindingPlugin {
-    private final RawObjects objects;
+    private final UntypedObjectClient objects;
 
     public DefaultBinder(KubernetesClient client) {
-        this.objects = new RawObjects(client);
+        this.objects = new UntypedObjectClient(client);
     }
 
     @Override

@@ -15,7 +15,7 @@ import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.meta.Timestamps;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.write.MergePatch;
-import org.nakhoda.client.write.RawObjects;
+import org.nakhoda.client.write.UntypedObjectClient;
 import org.nakhoda.scheduler.device.AllocatedDeviceShare;
 import org.nakhoda.scheduler.device.DeviceCache;
 import org.nakhoda.scheduler.device.ExtendedResourceClaim;
@@ -50,7 +50,7 @@ public final class DeviceBinder implements DynamicResources.Binder {
         ObjectNode patch = Json.object();
         patch.putObject("metadata").put("uid", pod.uid());
         patch.putObject("status").set("extendedResourceClaimStatus", json(extended.status()));
-        new RawObjects(client).strategicPatch(DefaultBinder.path(pod) + "/status", patch);
+        new UntypedObjectClient(client).strategicPatch(DefaultBinder.path(pod) + "/status", patch);
     }
 
     @Override

@@ -15,7 +15,7 @@ import org.nakhoda.api.retry.Backoff;
 import org.nakhoda.client.informer.Lister;
 import org.nakhoda.client.meta.Timestamps;
 import org.nakhoda.client.queue.ObjectName;
-import org.nakhoda.client.write.RawObjects;
+import org.nakhoda.client.write.UntypedObjectClient;
 import org.nakhoda.scheduler.snapshot.PodInfo;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,7 +30,7 @@ final class PendingPodStatusWriter {
     private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(10), Duration.ofMillis(100));
 
     private final KubernetesClient client;
-    private final RawObjects objects;
+    private final UntypedObjectClient objects;
     private final Lister<Pod> pods;
     private final Executor executor;
     private final InstantSource clock;
@@ -43,7 +43,7 @@ final class PendingPodStatusWriter {
 
     PendingPodStatusWriter(KubernetesClient client, Lister<Pod> pods, Executor executor, InstantSource clock) {
         this.client = client;
-        this.objects = new RawObjects(client);
+        this.objects = new UntypedObjectClient(client);
         this.pods = pods;
         this.executor = executor;
         this.clock = clock;

@@ -15,8 +15,8 @@ import java.time.Clock;
 import java.util.Optional;
 import org.nakhoda.client.component.ComponentContext;
 import org.nakhoda.client.component.ComponentHost;
-import org.nakhoda.client.component.ComponentLifecycle;
-import org.nakhoda.client.component.ControlPlaneComponent;
+import org.nakhoda.client.component.ControlPlaneComponentType;
+import org.nakhoda.client.component.EjbComponentBridge;
 import org.nakhoda.config.scheduler.SchedulerConfiguration;
 import org.nakhoda.scheduler.run.SchedulerLoop;
 
@@ -35,7 +35,7 @@ public class SchedulerBean {
     @Resource
     private ManagedThreadFactory threads;
 
-    private ComponentLifecycle<SchedulerLoop> lifecycle;
+    private EjbComponentBridge<SchedulerLoop> lifecycle;
 
     /** Every second: starts the scheduler if this process has become the leader, and stops it if it no longer is. */
     @Schedule(hour = "*", minute = "*", second = "*", persistent = false)
@@ -60,9 +60,9 @@ public class SchedulerBean {
         start(host, threads);
     }
 
-    ComponentLifecycle<SchedulerLoop> start(Instance<ComponentHost> hosts, ManagedThreadFactory threadFactory) {
-        lifecycle = new ComponentLifecycle<>(
-                ControlPlaneComponent.SCHEDULER, hosts.stream().findFirst(), threadFactory, SchedulerBean::create);
+    EjbComponentBridge<SchedulerLoop> start(Instance<ComponentHost> hosts, ManagedThreadFactory threadFactory) {
+        lifecycle = new EjbComponentBridge<>(
+                ControlPlaneComponentType.SCHEDULER, hosts.stream().findFirst(), threadFactory, SchedulerBean::create);
         return lifecycle;
     }
 

@@ -11,7 +11,7 @@ import java.util.NoSuchElementException;
 import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.client.informer.Lister;
 import org.nakhoda.client.write.ObjectPath;
-import org.nakhoda.client.write.RawObjects;
+import org.nakhoda.client.write.UntypedObjectClient;
 import org.nakhoda.scheduler.snapshot.PodInfo;
 import tools.jackson.databind.JsonNode;
 
@@ -31,7 +31,7 @@ final class SimulatedScaling {
         String namespace = JsonTreeAccessors.text(wanted, "namespace");
         String name = JsonTreeAccessors.text(wanted, "name");
         int replicas = (int) JsonTreeAccessors.number(wanted, "replicas", 0);
-        JsonNode spec = new RawObjects(client)
+        JsonNode spec = new UntypedObjectClient(client)
                 .get(ObjectPath.of("apps/v1", kind.toLowerCase(Locale.ROOT) + "s", namespace, name))
                 .orElseThrow(() ->
                         new NoSuchElementException(kind + " " + name + " not found in the namespace " + namespace))

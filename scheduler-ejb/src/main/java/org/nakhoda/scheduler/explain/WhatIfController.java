@@ -19,10 +19,10 @@ import java.util.function.Supplier;
 import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.scheduling.WhatIfKind;
-import org.nakhoda.client.informer.ExtractInformer;
 import org.nakhoda.client.informer.Lister;
-import org.nakhoda.client.write.RawObjects;
+import org.nakhoda.client.informer.ProjectingInformer;
 import org.nakhoda.client.write.UidPreconditionDelete;
+import org.nakhoda.client.write.UntypedObjectClient;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
@@ -35,12 +35,12 @@ public final class WhatIfController implements AutoCloseable {
     private static final int MOST_LISTED = 1000;
 
     private final KubernetesClient client;
-    private final RawObjects objects;
+    private final UntypedObjectClient objects;
     private final SimulatedScaling scaling;
     private final Supplier<SchedulingSimulation> simulations;
     private final Executor executor;
     private final InstantSource clock;
-    private final ExtractInformer<JsonNode> whatIfs;
+    private final ProjectingInformer<JsonNode> whatIfs;
     private final Set<String> answered = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean syncing = new AtomicBoolean();
     private final AtomicBoolean dirty = new AtomicBoolean();
@@ -52,12 +52,12 @@ public final class WhatIfController implements AutoCloseable {
             Executor executor,
             InstantSource clock) {
         this.client = client;
-        this.objects = new RawObjects(client);
+        this.objects = new UntypedObjectClient(client);
         this.scaling = new SimulatedScaling(client, pods);
         this.simulations = simulations;
         this.executor = executor;
         this.clock = clock;
-        this.whatIfs = new ExtractInformer<>(
+        this.whatIfs = new ProjectingInformer<>(
                 client, WhatIfKind.PATH, executor, json -> Optional.of(Json.parse(json)), this::sync);
     }
 

@@ -21,7 +21,7 @@ import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.client.connect.BoundedBody;
 import org.nakhoda.client.connect.HttpClients;
-import org.nakhoda.client.connect.KeyAlgorithm;
+import org.nakhoda.client.connect.PrivateKeyAlgorithmDetector;
 import org.nakhoda.config.scheduler.ExtenderConfiguration;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -48,8 +48,9 @@ final class ExtenderHttpClient {
                 .withClientKeyData(tls.path("keyData").asString(null))
                 .withClientKeyAlgo(
                         tls.has("keyFile")
-                                ? KeyAlgorithm.of(Path.of(tls.path("keyFile").asString()))
-                                : KeyAlgorithm.ofPem(new String(
+                                ? PrivateKeyAlgorithmDetector.of(
+                                        Path.of(tls.path("keyFile").asString()))
+                                : PrivateKeyAlgorithmDetector.ofPem(new String(
                                         Base64.getMimeDecoder()
                                                 .decode(tls.path("keyData").asString("")),
                                         StandardCharsets.US_ASCII)))

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import org.nakhoda.client.ControlPlane;
+import org.nakhoda.client.ClusterConnection;
 import org.nakhoda.client.component.LeaderElectedComponent;
 import org.nakhoda.client.informer.Informers;
 import org.nakhoda.config.scheduler.SchedulerConfiguration;
@@ -28,7 +28,7 @@ public final class SchedulerLoop implements LeaderElectedComponent {
     private static final String USER = "system:kube-scheduler";
 
     private final SchedulerConfiguration configuration;
-    private final ControlPlane controlPlane;
+    private final ClusterConnection controlPlane;
     private final Executor executor;
     private final Clock clock;
     private final Object lock = new Object();
@@ -38,7 +38,7 @@ public final class SchedulerLoop implements LeaderElectedComponent {
 
     /** @param executor has a thread for the loop and some for bindings */
     public SchedulerLoop(
-            SchedulerConfiguration configuration, ControlPlane controlPlane, Executor executor, Clock clock) {
+            SchedulerConfiguration configuration, ClusterConnection controlPlane, Executor executor, Clock clock) {
         this.configuration = configuration;
         this.controlPlane = controlPlane;
         this.executor = executor;

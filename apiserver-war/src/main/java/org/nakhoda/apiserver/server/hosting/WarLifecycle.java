@@ -18,9 +18,9 @@ import org.nakhoda.apiserver.jaxrs.JerseyRuntime;
 import org.nakhoda.apiserver.routing.JaxRsRuntime;
 import org.nakhoda.apiserver.server.Master;
 import org.nakhoda.apiserver.server.ShutdownSequence;
-import org.nakhoda.client.ControlPlane;
+import org.nakhoda.client.ClusterConnection;
 import org.nakhoda.client.component.ComponentHost;
-import org.nakhoda.client.component.ControlPlaneComponent;
+import org.nakhoda.client.component.ControlPlaneComponentType;
 import org.nakhoda.config.resolver.HostDefaults;
 import org.nakhoda.config.resolver.SettingsResolver;
 import org.nakhoda.config.resolver.SettingsWithoutCommandLine;
@@ -83,7 +83,7 @@ public final class WarLifecycle implements ComponentHost {
     }
 
     private static Settings withParts(Settings asked) {
-        for (ControlPlaneComponent part : ControlPlaneComponent.values()) {
+        for (ControlPlaneComponentType part : ControlPlaneComponentType.values()) {
             if (part.connection(asked).isPresent()) {
                 LOG.info("Running only {} in this server, for remote masters", part.component());
             }
@@ -138,7 +138,7 @@ public final class WarLifecycle implements ComponentHost {
     }
 
     @Override
-    public ControlPlane controlPlane() {
+    public ClusterConnection controlPlane() {
         return master.controlPlane();
     }
 

@@ -10,11 +10,11 @@ import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import org.nakhoda.apiserver.request.ApiHandler;
 import org.nakhoda.apiserver.security.authn.UserInfo;
-import org.nakhoda.client.ControlPlane;
+import org.nakhoda.client.ClusterConnection;
 import org.nakhoda.client.connect.ClientSerialization;
 
 /** Gives the components of this process clients that call the JAX-RS application directly. */
-public final class InVmControlPlane implements ControlPlane {
+public final class InVmControlPlane implements ClusterConnection {
     private static final String SERVICE_ACCOUNT = "system:serviceaccount:";
 
     private final ApiHandler api;

@@ -37,7 +37,7 @@ import org.nakhoda.apiserver.testing.HaApiServers;
 import org.nakhoda.apiserver.testing.SharedApiServer;
 import org.nakhoda.apiserver.testing.TestClient;
 import org.nakhoda.apiserver.transport.invm.InVmControlPlane;
-import org.nakhoda.client.certificate.NodeNameGroup;
+import org.nakhoda.client.certificate.JoinTokenNodeGroup;
 import org.nakhoda.client.reconcile.ReconcileObserver;
 import org.nakhoda.controllers.ControllerManager;
 import org.nakhoda.controllers.context.ClusterCa;
@@ -192,7 +192,7 @@ class NodeCertificatesTest {
     }
 
     private static TestClient tokenFor(String node) {
-        return as(TOKEN + ",O=" + NodeNameGroup.of(node));
+        return as(TOKEN + ",O=" + JoinTokenNodeGroup.of(node));
     }
 
     private static TestClient register(String name, String... addresses) {

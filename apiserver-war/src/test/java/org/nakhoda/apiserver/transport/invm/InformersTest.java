@@ -25,10 +25,10 @@ import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.testing.SharedApiServer;
 import org.nakhoda.apiserver.testing.TestClient;
 import org.nakhoda.apiserver.testing.TestControllerManager;
-import org.nakhoda.client.informer.ExtractInformer;
 import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.informer.InformerEvent;
 import org.nakhoda.client.informer.Informers;
+import org.nakhoda.client.informer.ProjectingInformer;
 import org.nakhoda.client.queue.ObjectName;
 import tools.jackson.databind.JsonNode;
 
@@ -165,7 +165,7 @@ class InformersTest {
         make("goes");
         expired = request ->
                 request.query().containsKey("watch") && request.pathText().endsWith("/configmaps");
-        ExtractInformer<String> names = new ExtractInformer<>(
+        ProjectingInformer<String> names = new ProjectingInformer<>(
                 client, "/api/v1/configmaps", SharedApiServer.executor(), this::name, () -> seen.add("changed"));
         names.start();
         try {

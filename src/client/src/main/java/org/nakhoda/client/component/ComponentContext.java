@@ -2,7 +2,7 @@ package org.nakhoda.client.component;
 
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import org.nakhoda.client.ControlPlane;
+import org.nakhoda.client.ClusterConnection;
 import org.nakhoda.client.connect.ClientConfiguration;
 import org.nakhoda.config.settings.Settings;
 
@@ -12,7 +12,7 @@ import org.nakhoda.config.settings.Settings;
  * @param connection how a remote API server is reached; empty inside a master
  */
 public record ComponentContext(
-        ControlPlane controlPlane,
+        ClusterConnection controlPlane,
         Executor executor,
         Optional<Settings> settings,
         Optional<ClientConfiguration> connection) {

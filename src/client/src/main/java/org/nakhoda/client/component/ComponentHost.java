@@ -1,7 +1,7 @@
 package org.nakhoda.client.component;
 
 import java.util.Optional;
-import org.nakhoda.client.ControlPlane;
+import org.nakhoda.client.ClusterConnection;
 import org.nakhoda.config.settings.Settings;
 
 /** The WAR around a component; an EJB module that is deployed in another application has none. */
@@ -10,7 +10,7 @@ public interface ComponentHost {
     Optional<Settings> settings();
 
     /** The master in this process. */
-    ControlPlane controlPlane();
+    ClusterConnection controlPlane();
 
     /** Servers differ in what they stop first; the hook runs while the API server still responds. */
     void beforeStop(Runnable hook);

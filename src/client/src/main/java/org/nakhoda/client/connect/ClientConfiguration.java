@@ -51,7 +51,7 @@ public final class ClientConfiguration {
                         .withCaCertFile(ca.toString())
                         .withClientCertFile(certificate.toString())
                         .withClientKeyFile(key.toString())
-                        .withClientKeyAlgo(KeyAlgorithm.of(key)))
+                        .withClientKeyAlgo(PrivateKeyAlgorithmDetector.of(key)))
                 .build());
     }
 
@@ -72,10 +72,10 @@ public final class ClientConfiguration {
         }
         ConfigBuilder config = new ConfigBuilder(read);
         if (read.getClientKeyFile() != null) {
-            config.withClientKeyAlgo(KeyAlgorithm.of(Path.of(read.getClientKeyFile())));
+            config.withClientKeyAlgo(PrivateKeyAlgorithmDetector.of(Path.of(read.getClientKeyFile())));
         } else if (read.getClientKeyData() != null) {
             byte[] pem = Base64.getMimeDecoder().decode(read.getClientKeyData());
-            config.withClientKeyAlgo(KeyAlgorithm.ofPem(new String(pem, StandardCharsets.US_ASCII)));
+            config.withClientKeyAlgo(PrivateKeyAlgorithmDetector.ofPem(new String(pem, StandardCharsets.US_ASCII)));
         }
         return new ClientConfiguration(lasting(config).build());
     }

@@ -6,14 +6,14 @@ import java.time.InstantSource;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.locks.ReentrantLock;
-import org.nakhoda.client.ControlPlane;
+import org.nakhoda.client.ClusterConnection;
 
 /**
  * Reaches the cluster over HTTPS as one component with one credential. Several copies of the component may run: a Lease
  * named after it elects the one that works. A controller's own service account is impersonated by nothing but its token,
  * which the component's credential must be allowed to request, as {@code system:kube-controller-manager} is.
  */
-public final class HttpsControlPlane implements ControlPlane, AutoCloseable {
+public final class HttpsControlPlane implements ClusterConnection, AutoCloseable {
     private static final String SERVICE_ACCOUNTS = "system:serviceaccount:";
 
     private final ReentrantLock openLock = new ReentrantLock();

@@ -33,7 +33,7 @@ public final class Informer<T extends HasMetadata> implements Lister<T> {
 
     private final Class<T> kind;
     private final Function<byte[], T> reader;
-    private final CompactStore<T> store;
+    private final CompressedInformerCache<T> store;
     private final Map<String, CacheIndex<T>> indexes = new ConcurrentHashMap<>();
     private final Reflector reflector;
     private final Executor executor;
@@ -52,7 +52,7 @@ public final class Informer<T extends HasMetadata> implements Lister<T> {
         this.kind = kind;
         this.reader = reader;
         this.executor = executor;
-        this.store = new CompactStore<>(reader);
+        this.store = new CompressedInformerCache<>(reader);
         this.reflector = new Reflector(client, collection, executor, new Cache());
         index(NAMESPACE, object -> List.of(ObjectName.of(object).namespace()));
         index(CONTROLLER, Informer::controllerKeys);

@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.SortedMap;
 import java.util.stream.Stream;
-import org.nakhoda.client.component.ControlPlaneComponent;
+import org.nakhoda.client.component.ControlPlaneComponentType;
 import org.nakhoda.config.datadir.DataDirectoryLayout;
 import org.nakhoda.config.resolver.SettingsFile;
 import org.nakhoda.config.settings.Settings;
@@ -60,7 +60,7 @@ final class KubeconfigCommand extends ClusterCommand {
     }
 
     private String ofPart(DataDirectoryLayout layout) throws UserErrorException, IOException {
-        ControlPlaneComponent named = Stream.of(ControlPlaneComponent.values())
+        ControlPlaneComponentType named = Stream.of(ControlPlaneComponentType.values())
                 .filter(each -> !all && each.name().equalsIgnoreCase(part))
                 .findFirst()
                 .orElseThrow(() -> new UserErrorException(

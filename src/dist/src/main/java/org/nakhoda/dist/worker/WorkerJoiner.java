@@ -15,7 +15,7 @@ import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.x509.Pem;
-import org.nakhoda.client.certificate.NodeNameGroup;
+import org.nakhoda.client.certificate.JoinTokenNodeGroup;
 import org.nakhoda.config.datadir.DataDirectoryLayout;
 import org.nakhoda.config.datadir.PrivateFiles;
 import org.nakhoda.config.resolver.SettingsFile;
@@ -214,7 +214,7 @@ public final class WorkerJoiner {
             throws UserErrorException, InterruptedException {
         return ask(api, "POST", SELF_REVIEWS, Optional.of(Json.object())).stream()
                 .flatMap(review -> review.at("/status/userInfo/groups").valueStream())
-                .anyMatch(group -> group.asString("").equals(NodeNameGroup.of(nodeName)));
+                .anyMatch(group -> group.asString("").equals(JoinTokenNodeGroup.of(nodeName)));
     }
 
     private SignedKey certified(JoinApiClient api)

@@ -8,7 +8,7 @@ import java.util.Base64;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.client.certificate.NodeNameGroup;
+import org.nakhoda.client.certificate.JoinTokenNodeGroup;
 import org.nakhoda.host.UserErrorException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -80,7 +80,8 @@ public record BootstrapToken(String id, String secret) {
                 data,
                 "auth-extra-groups",
                 joiner.group
-                        + nodeName.map(name -> "," + NodeNameGroup.of(name)).orElse(""));
+                        + nodeName.map(name -> "," + JoinTokenNodeGroup.of(name))
+                                .orElse(""));
         put(data, "expiration", expiration.truncatedTo(ChronoUnit.SECONDS).toString());
         put(data, "description", description);
         return secret;

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.api.x509.Pem;
-import org.nakhoda.client.connect.ComponentConnection;
+import org.nakhoda.client.connect.ComponentKubeconfigResolver;
 import org.nakhoda.config.settings.FreePorts;
 import org.nakhoda.config.settings.Settings;
 
@@ -106,7 +106,7 @@ class ComponentCertificateRenewalTest {
     @Test
     void itIsKnownByTheNewCertificateWithoutARestart() throws Exception {
         try (KubernetesClient scheduler =
-                ComponentConnection.bySettings("scheduler", settings).open()) {
+                ComponentKubeconfigResolver.bySettings("scheduler", settings).open()) {
             String first = serial();
             assertThat(scheduler.getKubernetesVersion().getGitVersion()).isEqualTo(first);
 

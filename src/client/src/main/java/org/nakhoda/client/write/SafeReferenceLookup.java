@@ -8,8 +8,8 @@ import java.util.Optional;
  * Follows a reference whose name a tenant wrote, such as a volume's {@code secretName}. The API does not validate many of these, and the client
  * library puts a name into the URL as it is: {@code a#b} would read {@code a}, and {@code a/proxy} a subresource.
  */
-public final class ReferenceLookup {
-    private ReferenceLookup() {}
+public final class SafeReferenceLookup {
+    private SafeReferenceLookup() {}
 
     /**
      * @param objects of a kind whose names need no escaping in a URL, which is true of all but RBAC's and a few others

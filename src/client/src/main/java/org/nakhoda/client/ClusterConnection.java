@@ -7,7 +7,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
  * the JAX-RS application without sockets; anywhere else it is {@link HttpsControlPlane}. Both pass authentication,
  * authorization, admission and validation like anyone else.
  */
-public interface ControlPlane {
+public interface ClusterConnection {
     /**
      * A client that acts as {@code user}: {@code system:kube-scheduler}, {@code system:kube-controller-manager}, or a
      * controller's own service account {@code system:serviceaccount:kube-system:NAME}. The caller closes it.

@@ -9,11 +9,11 @@ import org.nakhoda.config.resolver.SettingsWithoutCommandLine;
 import org.nakhoda.config.settings.Settings;
 
 /** How a component that is not in the master finds the API server. */
-public final class ComponentConnection {
+public final class ComponentKubeconfigResolver {
     /** System property: a kubeconfig file whose current context is the component's own credential. */
     public static final String KUBECONFIG_PROPERTY = "nakhoda.kubeconfig";
 
-    private ComponentConnection() {}
+    private ComponentKubeconfigResolver() {}
 
     /**
      * By the kubeconfig of {@value #KUBECONFIG_PROPERTY}, else by the certificates of the data folder that the settings

@@ -18,18 +18,19 @@ import org.junit.jupiter.api.Test;
 import org.nakhoda.client.connect.ClientSerialization;
 import org.nakhoda.client.queue.ObjectName;
 
-class CompactStoreTest {
-    private static final int MANY = CompactStore.RECENT * 3;
+class CompressedInformerCacheTest {
+    private static final int MANY = CompressedInformerCache.RECENT * 3;
 
     private final KubernetesSerialization json = ClientSerialization.lean();
-    private final CompactStore<Pod> store = new CompactStore<>(ClientSerialization.reader(Pod.class));
+    private final CompressedInformerCache<Pod> store =
+            new CompressedInformerCache<>(ClientSerialization.reader(Pod.class));
 
     @Test
     void what_is_put_is_found_again_whether_packed_or_not() {
         IntStream.range(0, MANY).forEach(this::put);
 
         assertThat(store.names().size()).isEqualTo(MANY);
-        assertThat(store.recentCount()).isEqualTo(CompactStore.RECENT);
+        assertThat(store.recentCount()).isEqualTo(CompressedInformerCache.RECENT);
         for (int i = 0; i < MANY; i++) {
             assertThat(store.get(key(i))).isEqualTo(pod(i));
         }
@@ -85,7 +86,7 @@ class CompactStoreTest {
 
         assertThat(store.values().filter(pod -> pod.getSpec() != null)).hasSize(MANY);
 
-        assertThat(store.recentCount()).isEqualTo(CompactStore.RECENT);
+        assertThat(store.recentCount()).isEqualTo(CompressedInformerCache.RECENT);
     }
 
     @Test
@@ -119,7 +120,7 @@ class CompactStoreTest {
             readers.shutdownNow();
         }
         assertThat(store.names().size()).isEqualTo(MANY);
-        assertThat(store.recentCount()).isLessThanOrEqualTo(CompactStore.RECENT);
+        assertThat(store.recentCount()).isLessThanOrEqualTo(CompressedInformerCache.RECENT);
     }
 
     private void put(int i) {

@@ -13,13 +13,13 @@ import org.nakhoda.api.json.Json;
 import tools.jackson.databind.JsonNode;
 
 /** Reads and writes objects of any kind by their path, as JSON trees. */
-public final class RawObjects {
+public final class UntypedObjectClient {
     /** For a DELETE's query: what the object owns goes, too, also for the kinds that leave it by default. */
     public static final String WITH_DEPENDENTS = "propagationPolicy=Background";
 
     private final KubernetesClient client;
 
-    public RawObjects(KubernetesClient client) {
+    public UntypedObjectClient(KubernetesClient client) {
         this.client = client;
     }
 

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  * the absence of an object for leave to delete: after the restore of an old backup much is absent. And it needs no right but the one
  * to write its own Node.
  */
-public final class DirectoryVolume {
+public final class DirectoryVolumeConventions {
     public static final String REMOVE = "remove";
     public static final String REMOVED = "removed";
 
@@ -27,7 +27,7 @@ public final class DirectoryVolume {
     private static final String ANNOTATIONS = "volumes.nakhoda.org/";
     private static final Pattern UID = Pattern.compile("[0-9A-Za-z][0-9A-Za-z-]{0,62}");
 
-    private DirectoryVolume() {}
+    private DirectoryVolumeConventions() {}
 
     /** The path of the volume of the claim with this uid. */
     public static String path(String claimUid) {

@@ -12,14 +12,14 @@ import org.nakhoda.config.settings.Setting;
 import org.nakhoda.config.settings.Settings;
 
 /** A control plane component that can run separately from the API server. */
-public enum ControlPlaneComponent {
+public enum ControlPlaneComponentType {
     SCHEDULER("scheduler", Setting.SCHEDULER_KUBECONFIG),
     CONTROLLERS("controller-manager", Setting.CONTROLLERS_KUBECONFIG);
 
     private final String certificate;
     private final Setting kubeconfig;
 
-    ControlPlaneComponent(String certificate, Setting kubeconfig) {
+    ControlPlaneComponentType(String certificate, Setting kubeconfig) {
         this.certificate = certificate;
         this.kubeconfig = kubeconfig;
     }

@@ -24,7 +24,7 @@ import org.nakhoda.client.queue.ObjectName;
  * An object that is read by itself or through an index becomes recent; a walk over all objects leaves them packed. Readers that hold
  * the same packed object at the same time share one decoded copy. Many threads may read while one writes.
  */
-final class CompactStore<T> {
+final class CompressedInformerCache<T> {
     /** Enough for what controllers work on at a time. */
     static final int RECENT = 1000;
 
@@ -55,7 +55,7 @@ final class CompactStore<T> {
             this.bytes = bytes;
         }
 
-        synchronized T decode(CompactStore<T> store) {
+        synchronized T decode(CompressedInformerCache<T> store) {
             T object = decoded == null ? null : decoded.get();
             if (object == null) {
                 object = store.reader.apply(store.packing.unpack(bytes));
@@ -90,7 +90,7 @@ final class CompactStore<T> {
     private long turnBytes;
 
     /** @param reader makes an object of its JSON */
-    CompactStore(Function<byte[], T> reader) {
+    CompressedInformerCache(Function<byte[], T> reader) {
         this.reader = reader;
     }
 

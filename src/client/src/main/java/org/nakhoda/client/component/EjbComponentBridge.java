@@ -12,7 +12,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.nakhoda.client.connect.ClientConfiguration;
-import org.nakhoda.client.connect.ComponentConnection;
+import org.nakhoda.client.connect.ComponentKubeconfigResolver;
 import org.nakhoda.client.connect.HttpsControlPlane;
 import org.nakhoda.config.resolver.SettingsWithoutCommandLine;
 import org.nakhoda.config.settings.Settings;
@@ -30,11 +30,11 @@ import org.slf4j.LoggerFactory;
  * <p>Everything runs on a private pool of threads from the server's factory. The server's executor is shared with other applications
  * and may have only four threads, and what libraries leave in a thread that outlives the application keeps all its classes in memory.
  */
-public final class ComponentLifecycle<C extends LeaderElectedComponent> implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(ComponentLifecycle.class);
+public final class EjbComponentBridge<C extends LeaderElectedComponent> implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(EjbComponentBridge.class);
 
     private final ReentrantLock lifecycleLock = new ReentrantLock();
-    private final ControlPlaneComponent kind;
+    private final ControlPlaneComponentType kind;
     private final Optional<ComponentHost> host;
     private final Function<ComponentContext, Optional<C>> factory;
     private final ManagedThreadPool executor;
@@ -53,8 +53,8 @@ public final class ComponentLifecycle<C extends LeaderElectedComponent> implemen
      * @param factory returns empty if the component is disabled
      * @throws IllegalStateException if there is no host and no connection to an API server is configured
      */
-    public ComponentLifecycle(
-            ControlPlaneComponent kind,
+    public EjbComponentBridge(
+            ControlPlaneComponentType kind,
             Optional<ComponentHost> host,
             ThreadFactory threads,
             Function<ComponentContext, Optional<C>> factory) {
@@ -66,7 +66,7 @@ public final class ComponentLifecycle<C extends LeaderElectedComponent> implemen
             host.get().beforeStop(this::close);
         } else {
             component = createRemoteLocked(
-                    ComponentConnection.find(kind.certificate(), System.getProperties(), System.getenv()),
+                    ComponentKubeconfigResolver.find(kind.certificate(), System.getProperties(), System.getenv()),
                     SettingsWithoutCommandLine.load(System.getProperties()));
             waiting = false;
         }

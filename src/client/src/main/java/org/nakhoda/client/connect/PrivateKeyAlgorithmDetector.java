@@ -8,11 +8,11 @@ import java.security.GeneralSecurityException;
 import org.nakhoda.api.x509.Pem;
 
 /** Of which kind a private key is: the client library has to be told, and takes every key for RSA's otherwise. */
-public final class KeyAlgorithm {
+public final class PrivateKeyAlgorithmDetector {
     private static final String EC = "EC";
     private static final String RSA = "RSA";
 
-    private KeyAlgorithm() {}
+    private PrivateKeyAlgorithmDetector() {}
 
     /** @param file a private key in PEM, not encrypted */
     public static String of(Path file) {

@@ -16,7 +16,7 @@ import org.nakhoda.client.queue.ObjectName;
  * Follows all objects of one resource and keeps of each only what is made of it: for those who need little of many objects,
  * which an {@link Informer} would hold whole.
  */
-public final class ExtractInformer<T> {
+public final class ProjectingInformer<T> {
     private final Reflector reflector;
     private final Function<byte[], Optional<T>> extract;
     private final Runnable changed;
@@ -29,7 +29,7 @@ public final class ExtractInformer<T> {
      * @param changed is called when everything that existed at the start is known, and for each later change of what is kept;
      *     does not block
      */
-    public ExtractInformer(
+    public ProjectingInformer(
             KubernetesClient client,
             String path,
             Executor executor,
@@ -39,7 +39,7 @@ public final class ExtractInformer<T> {
     }
 
     /** Follows only the objects that match a field selector. */
-    public ExtractInformer(
+    public ProjectingInformer(
             KubernetesClient client,
             String path,
             String fieldSelector,

@@ -31,7 +31,7 @@ import org.nakhoda.client.informer.Informers;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.config.settings.Settings;
 import org.nakhoda.host.certificate.CertificateFiles;
-import org.nakhoda.host.certificate.NodeCertificate;
+import org.nakhoda.host.certificate.NodeCertificateType;
 import org.nakhoda.host.datadir.DataPermissions;
 import org.nakhoda.node.activity.OperationMetrics;
 import org.nakhoda.node.certificate.NodeCertificateManager;
@@ -199,9 +199,13 @@ final class NodeAgent implements AutoCloseable {
         keepCertificates(
                 client,
                 new NodeCertificateManager.ManagedCertificate(
-                        NodeCertificate.CLIENT, known, List.of(), NodeCertificateManager.Issuer.ANY, identity::changed),
+                        NodeCertificateType.CLIENT,
+                        known,
+                        List.of(),
+                        NodeCertificateManager.Issuer.ANY,
+                        identity::changed),
                 new NodeCertificateManager.ManagedCertificate(
-                        NodeCertificate.SERVING,
+                        NodeCertificateType.SERVING,
                         serving,
                         List.of(settings.nodeName(), settings.nodeAddress()),
                         new NodeCsrClient(client)::kubeletCa,

@@ -47,8 +47,8 @@ import org.nakhoda.controllers.context.ClusterCa;
 import org.nakhoda.controllers.context.ControllerManagerConfig;
 import org.nakhoda.host.certificate.CertificateDeniedException;
 import org.nakhoda.host.certificate.CertificateRequestWithKey;
-import org.nakhoda.host.certificate.NodeCertificate;
-import org.nakhoda.host.certificate.SignedKey;
+import org.nakhoda.host.certificate.KeyWithCertificate;
+import org.nakhoda.host.certificate.NodeCertificateType;
 import tools.jackson.databind.JsonNode;
 
 class CsrControllersTest {
@@ -150,16 +150,17 @@ class CsrControllersTest {
                 .isEqualTo("cluster.local");
         machine.get("/api/v1/namespaces/kube-system/secrets").refused(403, "Forbidden");
 
-        TestClient node = as(CertificateRequestWithKey.of(NodeCertificate.CLIENT, "w1", List.of())
+        TestClient node = as(CertificateRequestWithKey.of(NodeCertificateType.CLIENT, "w1", List.of())
                 .place(new Asking(machine), Duration.ofMinutes(1)));
         node.post("/api/v1/nodes", "{metadata: {name: w1}}").expect(201);
         node.merge(
                         "/api/v1/nodes/w1/status",
                         "{status: {addresses: [{type: InternalIP, address: 10.0.0.7}, {type: Hostname, address: w1}]}}")
                 .expect(200);
-        SignedKey serving = CertificateRequestWithKey.of(NodeCertificate.SERVING, "w1", List.of("w1", "10.0.0.7"))
+        KeyWithCertificate serving = CertificateRequestWithKey.of(
+                        NodeCertificateType.SERVING, "w1", List.of("w1", "10.0.0.7"))
                 .place(new Asking(node), Duration.ofMinutes(1));
-        SignedKey renewed = CertificateRequestWithKey.of(NodeCertificate.CLIENT, "w1", List.of())
+        KeyWithCertificate renewed = CertificateRequestWithKey.of(NodeCertificateType.CLIENT, "w1", List.of())
                 .place(new Asking(node), Duration.ofMinutes(1));
 
         assertThat(parse(serving.certificate()).getSubjectAlternativeNames())
@@ -172,17 +173,17 @@ class CsrControllersTest {
     @Test
     void aNodeGetsNoCertificateForTheAddressOfAnother() throws Exception {
         TestClient machine = new TestClient(SharedApiServer.server()::handle, new Credentials(null, workersToken()));
-        TestClient node = as(CertificateRequestWithKey.of(NodeCertificate.CLIENT, "w2", List.of())
+        TestClient node = as(CertificateRequestWithKey.of(NodeCertificateType.CLIENT, "w2", List.of())
                 .place(new Asking(machine), Duration.ofMinutes(1)));
         node.post("/api/v1/nodes", "{metadata: {name: w2}}").expect(201);
         node.merge("/api/v1/nodes/w2/status", "{status: {addresses: [{type: InternalIP, address: 10.0.0.8}]}}")
                 .expect(200);
 
         Asking asking = new Asking(node);
-        assertThatThrownBy(() -> CertificateRequestWithKey.of(NodeCertificate.SERVING, "w2", List.of("10.0.0.9"))
+        assertThatThrownBy(() -> CertificateRequestWithKey.of(NodeCertificateType.SERVING, "w2", List.of("10.0.0.9"))
                         .place(asking, Duration.ZERO))
                 .isInstanceOf(CertificateDeniedException.class);
-        CertificateRequestWithKey.of(NodeCertificate.SERVING, "w2", List.of("10.0.0.8"))
+        CertificateRequestWithKey.of(NodeCertificateType.SERVING, "w2", List.of("10.0.0.8"))
                 .place(asking, Duration.ofMinutes(1));
 
         assertThat(text(asking.first)).doesNotContain("Approved");
@@ -192,8 +193,8 @@ class CsrControllersTest {
     @Test
     void aRevokedNodeCannotRenewButCanJoinAgainAtOnce() throws Exception {
         TestClient machine = new TestClient(SharedApiServer.server()::handle, new Credentials(null, workersToken()));
-        SignedKey first = clientCertificate("w7", machine);
-        SignedKey renewed = clientCertificate("w7", as(first));
+        KeyWithCertificate first = clientCertificate("w7", machine);
+        KeyWithCertificate renewed = clientCertificate("w7", as(first));
         assertThat(admin.get(IssuedCertificateKind.PATH + "?fieldSelector=spec.user=system:node:w7")
                         .expect(200)
                         .path("items"))
@@ -215,8 +216,8 @@ class CsrControllersTest {
         as(renewed).get("/api").refused(401, "Unauthorized");
     }
 
-    private static SignedKey clientCertificate(String node, TestClient requester) throws Exception {
-        return CertificateRequestWithKey.of(NodeCertificate.CLIENT, node, List.of())
+    private static KeyWithCertificate clientCertificate(String node, TestClient requester) throws Exception {
+        return CertificateRequestWithKey.of(NodeCertificateType.CLIENT, node, List.of())
                 .place(new Asking(requester), Duration.ofMinutes(1));
     }
 
@@ -242,7 +243,7 @@ class CsrControllersTest {
         }
     }
 
-    private static TestClient as(SignedKey signed) throws Exception {
+    private static TestClient as(KeyWithCertificate signed) throws Exception {
         return new TestClient(SharedApiServer.server()::handle, new Credentials(parse(signed.certificate()), null));
     }
 

@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.nakhoda.host.certificate.CertificateDeniedException;
 import org.nakhoda.host.certificate.CertificateFiles;
 import org.nakhoda.host.certificate.CertificateRequestWithKey;
-import org.nakhoda.host.certificate.NodeCertificate;
+import org.nakhoda.host.certificate.NodeCertificateType;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,7 +35,7 @@ public final class NodeCertificateManager implements AutoCloseable {
     private final List<ManagedCertificate> all;
     private final CertificateRequestWithKey.Requests requests;
     private final InstantSource clock;
-    private final Map<NodeCertificate, X509Certificate> inUse = new ConcurrentHashMap<>();
+    private final Map<NodeCertificateType, X509Certificate> inUse = new ConcurrentHashMap<>();
     private final Thread loop = new Thread(this::run, "certificates");
     private volatile boolean closed;
 
@@ -55,7 +55,11 @@ public final class NodeCertificateManager implements AutoCloseable {
 
     /** @param names under which the node is reached; none for a client's certificate */
     public record ManagedCertificate(
-            NodeCertificate kind, CertificateFiles files, List<String> names, Issuer issuer, RenewalListener user) {}
+            NodeCertificateType kind,
+            CertificateFiles files,
+            List<String> names,
+            Issuer issuer,
+            RenewalListener user) {}
 
     public NodeCertificateManager(
             String node,
@@ -75,8 +79,8 @@ public final class NodeCertificateManager implements AutoCloseable {
     }
 
     /** Of those that are in use. */
-    public Map<NodeCertificate, Instant> ends() {
-        Map<NodeCertificate, Instant> ends = new EnumMap<>(NodeCertificate.class);
+    public Map<NodeCertificateType, Instant> ends() {
+        Map<NodeCertificateType, Instant> ends = new EnumMap<>(NodeCertificateType.class);
         inUse.forEach(
                 (kind, certificate) -> ends.put(kind, certificate.getNotAfter().toInstant()));
         return ends;

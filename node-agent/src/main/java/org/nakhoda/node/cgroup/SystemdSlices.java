@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
-import org.nakhoda.host.datadir.FileTree;
+import org.nakhoda.host.datadir.DirectoryTreeOperations;
 import org.nakhoda.host.process.HostCommand;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -79,6 +79,6 @@ final class SystemdSlices {
     /** Not by {@code systemctl revert}, which would have systemd reload for each pod. */
     void forget(String slice) throws IOException {
         told.remove(slice);
-        FileTree.delete(TOLD.resolve(slice + ".d"));
+        DirectoryTreeOperations.delete(TOLD.resolve(slice + ".d"));
     }
 }

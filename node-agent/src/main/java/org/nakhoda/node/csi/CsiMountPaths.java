@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.nakhoda.host.datadir.Mount;
+import org.nakhoda.host.datadir.MountInfo;
 import org.nakhoda.host.process.HostCommand;
 
 /** The directories in which CSI drivers mount, laid out as the kubelet's are, because drivers know those paths and some read them. */
@@ -53,7 +53,7 @@ final class CsiMountPaths {
             if (!mounts.isEmpty() && mounts.get(mounts.size() - 1).contains("shared")) {
                 return;
             }
-            if (!Mount.isAt(Path.of(real))) {
+            if (!MountInfo.isAt(Path.of(real))) {
                 Files.createDirectories(ownMount.getParent());
                 Files.writeString(ownMount, real);
                 HostCommand.run("mount", "--rbind", real, real);
@@ -66,7 +66,7 @@ final class CsiMountPaths {
     void unshare() throws IOException {
         if (Files.exists(ownMount)) {
             String mounted = Files.readString(ownMount);
-            if (!mounted.isEmpty() && Mount.isAt(Path.of(mounted))) {
+            if (!mounted.isEmpty() && MountInfo.isAt(Path.of(mounted))) {
                 HostCommand.run("umount", "--lazy", mounted);
             }
             Files.delete(ownMount);

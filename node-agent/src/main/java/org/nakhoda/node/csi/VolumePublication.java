@@ -3,7 +3,7 @@ package org.nakhoda.node.csi;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.nakhoda.client.volume.CsiVolumeId;
-import org.nakhoda.host.datadir.Mount;
+import org.nakhoda.host.datadir.MountInfo;
 
 /**
  * The state of one CSI volume of one pod. It is on the disk before the driver is asked for anything, and has all that is needed to undo that
@@ -60,7 +60,7 @@ record VolumePublication(
 
     /** Whether containers can have it. Not so after the machine's restart, when they would write to the bare folder. */
     boolean usable() throws IOException {
-        return phase == Phase.PUBLISHED && (!mounted || Mount.isAt(target()));
+        return phase == Phase.PUBLISHED && (!mounted || MountInfo.isAt(target()));
     }
 
     VolumePublication attaching(boolean needed) {

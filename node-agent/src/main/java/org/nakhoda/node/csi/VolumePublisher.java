@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.host.datadir.Mount;
+import org.nakhoda.host.datadir.MountInfo;
 import org.nakhoda.node.csi.VolumePublication.Phase;
 import org.nakhoda.node.csi.grpc.Ability;
 import org.nakhoda.node.csi.grpc.NodePublishVolumeRequest;
@@ -82,7 +82,7 @@ final class VolumePublisher {
             describe(begun, order);
             driver.publish(publish);
         } catch (CsiDriverException e) {
-            if (untouched && e.isFinal() && !Mount.isAt(stages ? Path.of(begun.staging()) : begun.target())) {
+            if (untouched && e.isFinal() && !MountInfo.isAt(stages ? Path.of(begun.staging()) : begun.target())) {
                 // the pod can then go without the driver
                 publications.put(begun.in(Phase.WANTED));
             }
@@ -94,7 +94,7 @@ final class VolumePublisher {
                     + " mountPropagation: Bidirectional");
         }
         giveToGroup(requests, begun.target());
-        VolumePublication published = publications.put(begun.published(Mount.isAt(begun.target())));
+        VolumePublication published = publications.put(begun.published(MountInfo.isAt(begun.target())));
         growth.carryOut(requests, published, driver);
         return true;
     }

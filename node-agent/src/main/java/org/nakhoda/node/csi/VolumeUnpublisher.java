@@ -5,7 +5,7 @@ import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.nakhoda.host.datadir.Mount;
+import org.nakhoda.host.datadir.MountInfo;
 import org.nakhoda.node.csi.VolumePublication.Phase;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,7 +61,7 @@ final class VolumeUnpublisher {
 
     private static void requireUnmounted(Path path) throws IOException {
         // Some drivers, such as Ceph's, mount below the path that they are given.
-        List<Path> mounts = Mount.pointsUnder(path);
+        List<Path> mounts = MountInfo.pointsUnder(path);
         if (!mounts.isEmpty()) {
             throw new IOException("the driver reported success, but " + mounts.get(0) + " is still mounted");
         }

@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Supplier;
-import org.nakhoda.host.certificate.NodeCertificate;
+import org.nakhoda.host.certificate.NodeCertificateType;
 import org.nakhoda.node.activity.DurationHistogram;
 import org.nakhoda.node.activity.OperationMetrics;
 import org.nakhoda.node.activity.OperationMetrics.Kind;
@@ -17,7 +17,7 @@ import org.nakhoda.node.machine.MachineInfo;
  *
  * @param certificateEnds of those that are in use
  */
-public record AgentMetrics(OperationMetrics activity, Supplier<Map<NodeCertificate, Instant>> certificateEnds) {
+public record AgentMetrics(OperationMetrics activity, Supplier<Map<NodeCertificateType, Instant>> certificateEnds) {
     private static final String OPERATION = "operation_type";
 
     void write(PrometheusText text, Instant now) {
@@ -53,7 +53,7 @@ public record AgentMetrics(OperationMetrics activity, Supplier<Map<NodeCertifica
                 Kind.RELIST_INTERVAL);
         count(text.counter("kubelet_evictions", "Number of pod evictions."), Kind.EVICTION, "eviction_signal");
         certificateEnds.get().forEach((kind, end) -> text.gauge(
-                        "kubelet_certificate_manager_" + (kind == NodeCertificate.CLIENT ? "client" : "server")
+                        "kubelet_certificate_manager_" + (kind == NodeCertificateType.CLIENT ? "client" : "server")
                                 + "_ttl_seconds",
                         "Remaining validity of the certificate in seconds.")
                 .sample(Labels.EMPTY, Duration.between(now, end).toSeconds()));

@@ -6,7 +6,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.nakhoda.host.datadir.Mount;
+import org.nakhoda.host.datadir.MountInfo;
 import org.nakhoda.host.process.HostCommand;
 
 /** Operations on whole directory trees. */
@@ -26,10 +26,10 @@ public final class DirectoryTrees {
             Files.deleteIfExists(root);
             return;
         }
-        if (Mount.isAt(root)) {
+        if (MountInfo.isAt(root)) {
             throw new IOException("cannot delete " + root + " because it is still mounted; unmount it first");
         }
-        List<Path> mounts = Mount.pointsUnder(root);
+        List<Path> mounts = MountInfo.pointsUnder(root);
         if (!mounts.isEmpty()) {
             throw new IOException(
                     "cannot delete " + root + " because " + mounts.get(0) + " is still mounted; unmount it first");

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.nakhoda.client.pod.ResourceQuantities;
-import org.nakhoda.host.datadir.Mount;
+import org.nakhoda.host.datadir.MountInfo;
 import org.nakhoda.node.cgroup.PodCgroupLimits;
 import org.nakhoda.node.machine.MachineInfo;
 import org.nakhoda.node.spec.HugePages;
@@ -32,7 +32,7 @@ public final class EmptyDirs {
             throws IOException, VolumeException {
         boolean made = !Files.exists(directory);
         Files.createDirectories(directory);
-        if (!isOnDisk(source) && !Mount.isAt(directory)) {
+        if (!isOnDisk(source) && !MountInfo.isAt(directory)) {
             if (medium(source).equals(MEMORY)) {
                 Mounts.ensureMemory(directory, memory(pod, source));
             } else {

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.nakhoda.host.datadir.Mount;
+import org.nakhoda.host.datadir.MountInfo;
 import org.nakhoda.host.process.HostCommand;
 import org.nakhoda.node.spec.HugePages;
 
@@ -23,7 +23,7 @@ public final class Mounts {
     public static void ensureMemory(Path target, long sizeBytes) throws IOException {
         Files.createDirectories(target);
         synchronized (MOUNTING) {
-            if (!Mount.isAt(target.toRealPath())) {
+            if (!MountInfo.isAt(target.toRealPath())) {
                 String options = "nodev,mode=0700" + (sizeBytes > 0 ? ",size=" + sizeBytes : "");
                 HostCommand.run("mount", "-t", "tmpfs", "-o", options, "tmpfs", target.toString());
             }
@@ -40,7 +40,7 @@ public final class Mounts {
     public static void removeAll(Path folder) throws IOException {
         // Only a link is resolved: the folder may be the mount of a server that does not respond.
         List<Path> mounts =
-                Mount.pointsUnder(!Mount.isAt(folder) && Files.exists(folder) ? folder.toRealPath() : folder);
+                MountInfo.pointsUnder(!MountInfo.isAt(folder) && Files.exists(folder) ? folder.toRealPath() : folder);
         for (int i = mounts.size() - 1; i >= 0; i--) {
             HostCommand.run("umount", "--lazy", mounts.get(i).toString());
         }

@@ -37,7 +37,7 @@ import org.nakhoda.client.connect.ClientCertificateReloader;
 import org.nakhoda.client.connect.ClientConfiguration;
 import org.nakhoda.host.certificate.CertificateFiles;
 import org.nakhoda.host.certificate.CertificateRequestWithKey;
-import org.nakhoda.host.certificate.NodeCertificate;
+import org.nakhoda.host.certificate.NodeCertificateType;
 import org.nakhoda.node.certificate.NodeCertificateManager.ManagedCertificate;
 
 /** A node that lives through the lives of its certificates. */
@@ -62,7 +62,7 @@ class NodeCertificateManagerTest {
 
     private ManagedCertificate serving(String address) {
         return new ManagedCertificate(
-                NodeCertificate.SERVING,
+                NodeCertificateType.SERVING,
                 new CertificateFiles(folder, "kubelet"),
                 List.of("worker-1", address),
                 () -> published,
@@ -129,7 +129,7 @@ class NodeCertificateManagerTest {
         serving("10.0.0.7")
                 .files()
                 .replace(CertificateRequestWithKey.of(
-                                NodeCertificate.SERVING, "worker-1", List.of("worker-1", "10.0.0.7"))
+                                NodeCertificateType.SERVING, "worker-1", List.of("worker-1", "10.0.0.7"))
                         .place(authority, Duration.ofMinutes(1)));
         keeper.attend(serving("10.0.0.7"));
 
@@ -157,7 +157,7 @@ class NodeCertificateManagerTest {
         ClientCertificateReloader identity = new ClientCertificateReloader();
         CertificateFiles files = new CertificateFiles(folder, "kubelet-client");
         ManagedCertificate client = new ManagedCertificate(
-                NodeCertificate.CLIENT, files, List.of(), NodeCertificateManager.Issuer.ANY, identity::changed);
+                NodeCertificateType.CLIENT, files, List.of(), NodeCertificateManager.Issuer.ANY, identity::changed);
         // both ends of the connection have the machine's clock: the first certificate is an old one
         Instant today = now;
         now = today.minus(Duration.ofDays(95));

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.nakhoda.client.volume.CsiVolumeId;
-import org.nakhoda.host.datadir.Mount;
+import org.nakhoda.host.datadir.MountInfo;
 import org.nakhoda.host.process.HostCommand;
 import org.nakhoda.node.csi.grpc.Done;
 import org.nakhoda.node.csi.grpc.NodeGrpc;
@@ -80,7 +80,7 @@ class CsiCleanupTest {
             new CsiCleanup(kubelet, files).unmountTheRest();
         }
 
-        assertThat(Mount.isAt(mountPoint)).isFalse();
+        assertThat(MountInfo.isAt(mountPoint)).isFalse();
         assertThat(publication.usable()).isFalse();
         assertThat(file).hasContent("precious");
         assertThat(new VolumePublicationStore(files.csi()).all())

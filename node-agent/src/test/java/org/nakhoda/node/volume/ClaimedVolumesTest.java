@@ -35,7 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.nakhoda.client.volume.DirectoryVolumeConventions;
 import org.nakhoda.client.volume.VolumeAnnotations;
-import org.nakhoda.host.datadir.Mount;
+import org.nakhoda.host.datadir.MountInfo;
 import org.nakhoda.node.event.PodEvents;
 import org.nakhoda.node.objects.ReferencedObjects;
 import org.nakhoda.node.runtime.PodIdentity;
@@ -209,7 +209,7 @@ class ClaimedVolumesTest {
 
         assertThat(shown.resolve("kubernetes.io~empty-dir/scratch/file")).hasContent("scratch");
         assertThat(shown.resolve("kubernetes.io~local-volume/v/file")).hasContent("kept");
-        assertThat(Mount.pointsUnder(shown)).hasSize(2);
+        assertThat(MountInfo.pointsUnder(shown)).hasSize(2);
 
         volumes.remove("p1");
 

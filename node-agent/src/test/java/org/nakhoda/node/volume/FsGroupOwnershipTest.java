@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.nakhoda.host.datadir.Mount;
+import org.nakhoda.host.datadir.MountInfo;
 import org.nakhoda.host.process.HostCommand;
 
 class FsGroupOwnershipTest {
@@ -186,7 +186,7 @@ class FsGroupOwnershipTest {
             assertThat(Files.readAllBytes(inner.path().resolve("file"))).isEmpty();
             assertThatThrownBy(() -> Files.readAllBytes(inner.path().resolve("device")))
                     .isInstanceOf(AccessDeniedException.class);
-            assertThat(Mount.pointsUnder(volume)).isEmpty();
+            assertThat(MountInfo.pointsUnder(volume)).isEmpty();
         }
     }
 }

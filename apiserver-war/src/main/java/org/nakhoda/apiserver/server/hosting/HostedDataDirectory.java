@@ -16,7 +16,7 @@ import org.nakhoda.host.UserErrorException;
 import org.nakhoda.host.datadir.CommandLock;
 import org.nakhoda.host.datadir.DataDirectoryCheck;
 import org.nakhoda.host.datadir.DataPermissions;
-import org.nakhoda.host.datadir.FileTree;
+import org.nakhoda.host.datadir.DirectoryTreeOperations;
 import org.nakhoda.host.join.JoinParameters;
 import org.nakhoda.host.join.MasterJoiner;
 import org.nakhoda.host.pki.CertificateRenewal;
@@ -66,7 +66,7 @@ final class HostedDataDirectory implements AutoCloseable {
             DataPermissions.restrict(settings);
             PrivateFiles.createDirectory(layout.logs());
             if (settings.embeddedDatabase()) {
-                FileTree.createPassable(layout.postgres());
+                DirectoryTreeOperations.createPassable(layout.postgres());
             }
             new ClusterPki(layout.pki(), Clock.systemUTC()).prepare(settings);
             Kubeconfig.writeAdmin(

@@ -42,7 +42,7 @@ import org.nakhoda.dist.supervise.Supervisor;
 import org.nakhoda.host.UserErrorException;
 import org.nakhoda.host.datadir.CommandLock;
 import org.nakhoda.host.datadir.DataPermissions;
-import org.nakhoda.host.datadir.FileTree;
+import org.nakhoda.host.datadir.DirectoryTreeOperations;
 import org.nakhoda.host.pki.ClusterPki;
 import org.nakhoda.host.pki.Kubeconfig;
 import org.nakhoda.host.process.PidFile;
@@ -174,7 +174,7 @@ public final class ClusterStarter {
         if (pidFile(ClusterProcesses.MASTER).running().isEmpty()) {
             distribution.unpack();
             if (settings.embeddedDatabase()) {
-                FileTree.createPassable(layout.postgres());
+                DirectoryTreeOperations.createPassable(layout.postgres());
             }
             EmbeddedDatabaseInitializer.begin(settings, distribution, layout);
         }

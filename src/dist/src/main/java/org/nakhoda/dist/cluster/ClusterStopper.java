@@ -17,8 +17,8 @@ import org.nakhoda.dist.process.Distribution;
 import org.nakhoda.dist.progress.ProgressReporter;
 import org.nakhoda.dist.runtime.Containerd;
 import org.nakhoda.host.datadir.CommandLock;
+import org.nakhoda.host.datadir.DirectoryTreeOperations;
 import org.nakhoda.host.datadir.DnsFiles;
-import org.nakhoda.host.datadir.FileTree;
 import org.nakhoda.host.process.HostCommand;
 import org.nakhoda.host.process.PidFile;
 import org.nakhoda.host.process.ProcessRef;
@@ -78,7 +78,7 @@ public final class ClusterStopper {
             }
             if (purge && troubles.isEmpty()) {
                 attempt("data", () -> {
-                    FileTree.deleteThroughLink(layout.data());
+                    DirectoryTreeOperations.deleteThroughLink(layout.data());
                     progress.say("deleted " + layout.data());
                 });
                 if (worker) {

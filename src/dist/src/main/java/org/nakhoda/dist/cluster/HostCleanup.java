@@ -18,7 +18,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.nakhoda.config.datadir.DataDirectoryLayout;
 import org.nakhoda.dist.runtime.Containerd;
-import org.nakhoda.host.datadir.Mount;
+import org.nakhoda.host.datadir.MountInfo;
 import org.nakhoda.host.process.HostCommand;
 import org.nakhoda.host.process.ProcessRef;
 
@@ -106,7 +106,7 @@ final class HostCleanup {
     private void unmount(List<String> removed) throws IOException, InterruptedException {
         Path data = layout.data().toRealPath();
         Path volumes = new DataDirectoryLayout(data).volumes();
-        List<String> mounts = Mount.pointsUnder(data).stream()
+        List<String> mounts = MountInfo.pointsUnder(data).stream()
                 .filter(point -> point.getNameCount() > data.getNameCount() + 1 && !point.startsWith(volumes))
                 .map(Path::toString)
                 .sorted(Comparator.reverseOrder())

@@ -19,7 +19,7 @@ import org.nakhoda.dist.runtime.Containerd;
 import org.nakhoda.dist.status.ClusterStatus;
 import org.nakhoda.dist.status.MasterReadiness;
 import org.nakhoda.dist.status.NodeReadiness;
-import org.nakhoda.host.datadir.FileTree;
+import org.nakhoda.host.datadir.DirectoryTreeOperations;
 import org.nakhoda.host.pki.ClusterPki;
 import org.nakhoda.host.pki.Kubeconfig;
 
@@ -51,7 +51,7 @@ public final class LauncherWarmUp {
             probe.answer("/nothing").message();
             ClusterStatus.of(running).render();
         } finally {
-            FileTree.delete(data);
+            DirectoryTreeOperations.delete(data);
         }
     }
 }

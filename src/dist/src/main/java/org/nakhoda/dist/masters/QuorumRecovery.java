@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import org.nakhoda.config.datadir.DataDirectoryLayout;
 import org.nakhoda.host.UserErrorException;
 import org.nakhoda.host.datadir.CommandLock;
-import org.nakhoda.host.datadir.FileTree;
+import org.nakhoda.host.datadir.DirectoryTreeOperations;
 import org.nakhoda.host.join.MasterGroupFile;
 import org.nakhoda.host.process.PidFile;
 
@@ -40,7 +40,7 @@ public final class QuorumRecovery {
         try (CommandLock lock = CommandLock.take(layout)) {
             // what belongs to the group before is refused by a master of another one, until it is gone
             MasterGroupFile.of(layout).writeSurvivor();
-            FileTree.delete(layout.masters().resolve("raft"));
+            DirectoryTreeOperations.delete(layout.masters().resolve("raft"));
             Files.deleteIfExists(layout.masters().resolve("promise"));
         }
     }

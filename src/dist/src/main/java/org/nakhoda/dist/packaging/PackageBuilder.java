@@ -11,7 +11,7 @@ import org.nakhoda.dist.payara.PayaraServer;
 import org.nakhoda.dist.payara.WebApplication;
 import org.nakhoda.dist.process.Distribution;
 import org.nakhoda.dist.progress.ProgressReporter;
-import org.nakhoda.host.datadir.FileTree;
+import org.nakhoda.host.datadir.DirectoryTreeOperations;
 import org.nakhoda.host.join.VersionCheck;
 import org.nakhoda.host.process.HostCommand;
 
@@ -41,7 +41,7 @@ public final class PackageBuilder {
     public void run(Path target) throws Exception {
         war(target);
         Path work = target.resolve("package");
-        FileTree.delete(work);
+        DirectoryTreeOperations.delete(work);
         Path content = work.resolve(name(architecture));
         Files.createDirectories(content);
         progress.step("Java runtime", () -> {
@@ -64,7 +64,7 @@ public final class PackageBuilder {
         } else {
             progress.step("Debian package", () -> size(new DebianPackage(architecture).make(content, work, target)));
         }
-        FileTree.delete(work);
+        DirectoryTreeOperations.delete(work);
     }
 
     /** Only the WAR. */
@@ -124,7 +124,7 @@ public final class PackageBuilder {
         for (String name : OF_THIS_MACHINE) {
             Path left = content.resolve(name);
             if (Files.isDirectory(left)) {
-                FileTree.delete(left);
+                DirectoryTreeOperations.delete(left);
             } else {
                 Files.deleteIfExists(left);
             }

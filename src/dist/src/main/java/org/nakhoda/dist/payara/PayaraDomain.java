@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.nakhoda.config.datadir.PrivateFiles;
 import org.nakhoda.config.settings.Settings;
-import org.nakhoda.host.datadir.FileTree;
+import org.nakhoda.host.datadir.DirectoryTreeOperations;
 
 /**
  * A master's domain of the application server in {@code DATA/payara}: made anew before each start, for nothing in it is
@@ -24,7 +24,7 @@ public final class PayaraDomain {
 
     /** @param server the unpacked server, see {@link PayaraServer} */
     public static void prepare(Path domain, Path server, Settings settings) throws IOException {
-        FileTree.delete(domain);
+        DirectoryTreeOperations.delete(domain);
         PrivateFiles.createDirectory(domain);
         Path config = domain.resolve("config");
         PrivateFiles.createDirectory(config);

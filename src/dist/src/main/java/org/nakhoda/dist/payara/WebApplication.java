@@ -13,7 +13,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 import org.nakhoda.dist.host.JarEditor;
-import org.nakhoda.host.datadir.FileTree;
+import org.nakhoda.host.datadir.DirectoryTreeOperations;
 
 /**
  * The web application, unpacked so that the server starts it sooner: it needs no scratch copy at each start, and sees the few
@@ -53,9 +53,9 @@ public record WebApplication(Path archive, Path directory) {
 
     /** Replaces what was there. */
     public void unpack() throws IOException {
-        FileTree.delete(directory);
+        DirectoryTreeOperations.delete(directory);
         Path incoming = directory.resolveSibling("." + directory.getFileName() + ".new");
-        FileTree.delete(incoming);
+        DirectoryTreeOperations.delete(incoming);
         extract(incoming);
         for (Path library : libraries(incoming)) {
             JarEditor.unsign(library);

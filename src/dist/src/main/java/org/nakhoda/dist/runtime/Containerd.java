@@ -19,7 +19,7 @@ import org.nakhoda.dist.host.ProcessCapabilities;
 import org.nakhoda.dist.host.Processes;
 import org.nakhoda.dist.image.BundledImages;
 import org.nakhoda.host.datadir.DataPermissions;
-import org.nakhoda.host.datadir.FileTree;
+import org.nakhoda.host.datadir.DirectoryTreeOperations;
 import org.nakhoda.host.process.HostCommand;
 import org.nakhoda.host.process.ProcessRef;
 
@@ -85,7 +85,7 @@ public final class Containerd {
             network.offer(settings.cniBinDir());
         }
         Map<Path, String> files = files(settings);
-        FileTree.delete(registries.folder());
+        DirectoryTreeOperations.delete(registries.folder());
         for (Map.Entry<Path, String> file : files.entrySet()) {
             PrivateFiles.createDirectory(file.getKey().getParent());
             PrivateFiles.write(file.getKey(), file.getValue());

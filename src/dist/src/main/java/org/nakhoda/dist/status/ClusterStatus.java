@@ -22,7 +22,7 @@ import org.nakhoda.dist.host.AddressChangeCheck;
 import org.nakhoda.dist.host.Processes;
 import org.nakhoda.dist.process.ClusterProcesses;
 import org.nakhoda.dist.runtime.Containerd;
-import org.nakhoda.host.pki.CertificateExpiry;
+import org.nakhoda.host.pki.CertificateExpiryCheck;
 import org.nakhoda.host.process.PidFile;
 import org.nakhoda.host.process.ProcessRef;
 import tools.jackson.databind.JsonNode;
@@ -139,7 +139,7 @@ public record ClusterStatus(boolean started, List<Component> components, List<St
 
         private List<String> expiring() throws IOException {
             try {
-                return CertificateExpiry.warnings(layout.pki(), Instant.now());
+                return CertificateExpiryCheck.warnings(layout.pki(), Instant.now());
             } catch (GeneralSecurityException e) {
                 return List.of("cannot read a certificate in " + layout.pki() + ": " + e.getMessage());
             }

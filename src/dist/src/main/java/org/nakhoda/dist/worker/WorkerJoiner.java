@@ -30,8 +30,8 @@ import org.nakhoda.host.UserErrorException;
 import org.nakhoda.host.certificate.CertificateDeniedException;
 import org.nakhoda.host.certificate.CertificateFiles;
 import org.nakhoda.host.certificate.CertificateRequestWithKey;
-import org.nakhoda.host.certificate.NodeCertificate;
-import org.nakhoda.host.certificate.SignedKey;
+import org.nakhoda.host.certificate.KeyWithCertificate;
+import org.nakhoda.host.certificate.NodeCertificateType;
 import org.nakhoda.host.datadir.CommandLock;
 import org.nakhoda.host.join.BootstrapToken;
 import org.nakhoda.host.join.CaCertHash;
@@ -97,7 +97,7 @@ public final class WorkerJoiner {
         host.run();
         JoinApiClient api = new JoinApiClient(server, trusting, Optional.of(token.toString()));
         Settings agreed = admitted(api);
-        SignedKey identity = certified(api);
+        KeyWithCertificate identity = certified(api);
         try (CommandLock lock = CommandLock.take(layout)) {
             PrivateFiles.createDirectory(layout.pki());
             PrivateFiles.writeDurably(authorityFile(), Pem.encode("CERTIFICATE", authority.getEncoded()));
@@ -217,12 +217,12 @@ public final class WorkerJoiner {
                 .anyMatch(group -> group.asString("").equals(JoinTokenNodeGroup.of(nodeName)));
     }
 
-    private SignedKey certified(JoinApiClient api)
+    private KeyWithCertificate certified(JoinApiClient api)
             throws UserErrorException, InterruptedException, GeneralSecurityException {
         BootstrapCsrClient requests = new BootstrapCsrClient(api);
-        SignedKey signed;
+        KeyWithCertificate signed;
         try {
-            signed = CertificateRequestWithKey.of(NodeCertificate.CLIENT, settings.nodeName(), List.of())
+            signed = CertificateRequestWithKey.of(NodeCertificateType.CLIENT, settings.nodeName(), List.of())
                     .place(requests, LIMIT);
         } catch (IOException e) {
             throw new UserErrorException("failed to get a certificate from " + api.server() + ": " + e.getMessage());

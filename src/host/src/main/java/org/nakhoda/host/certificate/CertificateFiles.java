@@ -70,7 +70,7 @@ public final class CertificateFiles {
         return Files.exists(key()) ? Optional.of(certificate) : Optional.empty();
     }
 
-    public void replace(SignedKey signed) throws IOException {
+    public void replace(KeyWithCertificate signed) throws IOException {
         Files.createDirectories(directory);
         write(nextKey(), Pem.encode(Pem.PRIVATE_KEY, signed.key().getEncoded()));
         write(certificate(), signed.certificate());

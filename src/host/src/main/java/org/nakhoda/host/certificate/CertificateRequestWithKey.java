@@ -50,7 +50,7 @@ public final class CertificateRequestWithKey {
     /**
      * @param names DNS names and addresses under which the node is reached; none for a client's certificate
      */
-    public static CertificateRequestWithKey of(NodeCertificate wanted, String node, List<String> names)
+    public static CertificateRequestWithKey of(NodeCertificateType wanted, String node, List<String> names)
             throws GeneralSecurityException {
         KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
         generator.initialize(new ECGenParameterSpec("secp256r1"));
@@ -104,7 +104,7 @@ public final class CertificateRequestWithKey {
      *
      * @throws IOException if the API server does not answer, or refuses the request itself
      */
-    public SignedKey place(Requests requests, Duration timeout)
+    public KeyWithCertificate place(Requests requests, Duration timeout)
             throws IOException, InterruptedException, CertificateDeniedException {
         JsonNode present = requests.create(request);
         String name = present.at("/metadata/name").asString("");
@@ -112,7 +112,7 @@ public final class CertificateRequestWithKey {
         for (int polls = 0; ; polls++) {
             Optional<String> certificate = certificate(present);
             if (certificate.isPresent()) {
-                return new SignedKey(keys.getPrivate(), certificate.get());
+                return new KeyWithCertificate(keys.getPrivate(), certificate.get());
             }
             if (System.nanoTime() - begin > timeout.toNanos()) {
                 throw new CertificateDeniedException(

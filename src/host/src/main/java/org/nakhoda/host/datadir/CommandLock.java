@@ -20,7 +20,7 @@ public final class CommandLock implements AutoCloseable {
 
     public static CommandLock take(DataDirectoryLayout layout) throws IOException, UserErrorException {
         // the database server runs as another user and must reach its own folder through this one
-        FileTree.createPassable(layout.data());
+        DirectoryTreeOperations.createPassable(layout.data());
         PrivateFiles.createDirectory(layout.run());
         var file = new RandomAccessFile(layout.run().resolve("command.lock").toFile(), "rw");
         FileLock lock = file.getChannel().tryLock();

@@ -46,7 +46,7 @@ public final class DataDirectoryCheck {
             return List.of(present + " is not a directory; choose another path with --data-dir");
         }
         List<String> faults = new ArrayList<>();
-        Optional<Mount> mount = Mount.of(present.toRealPath());
+        Optional<MountInfo> mount = MountInfo.of(present.toRealPath());
         if (mount.isPresent() && mount.get().options().contains("ro")) {
             return List.of(
                     present + " is read-only because of how " + mount.get().point()
@@ -69,7 +69,7 @@ public final class DataDirectoryCheck {
         return faults;
     }
 
-    private Optional<String> mountFault(Mount mount) {
+    private Optional<String> mountFault(MountInfo mount) {
         if (database && mount.options().contains("noexec")) {
             return Optional.of("programs cannot run from " + layout.data() + " because " + mount.point()
                     + " is mounted with noexec, and the PostgreSQL binaries are stored there; choose another"

@@ -22,7 +22,7 @@ import org.nakhoda.config.settings.Setting;
 import org.nakhoda.config.settings.Settings;
 import org.nakhoda.host.UserErrorException;
 import org.nakhoda.host.datadir.CommandLock;
-import org.nakhoda.host.datadir.FileTree;
+import org.nakhoda.host.datadir.DirectoryTreeOperations;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -227,7 +227,7 @@ public final class MasterJoiner {
     private void write(MasterJoinResponse admission, Settings agreed) throws IOException {
         PrivateFiles.createDirectory(layout.pki());
         // the database server runs as another user and has to pass through
-        FileTree.createPassable(layout.postgres());
+        DirectoryTreeOperations.createPassable(layout.postgres());
         for (Map.Entry<String, String> file : admission.files().entrySet()) {
             PrivateFiles.writeDurably(layout.data().resolve(file.getKey()), file.getValue());
         }

@@ -58,7 +58,7 @@ public final class CertificateRenewal implements Runnable {
                         settings.apiServer().toString());
                 renewed.run();
             }
-            warn(CertificateExpiry.warnings(layout.pki(), clock.instant()));
+            warn(CertificateExpiryCheck.warnings(layout.pki(), clock.instant()));
             return made;
         } catch (IOException | GeneralSecurityException | RuntimeException | LinkageError e) {
             // the last: this may run for the first time long after the program's files were replaced

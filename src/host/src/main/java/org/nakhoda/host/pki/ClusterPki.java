@@ -28,7 +28,7 @@ import org.nakhoda.config.settings.Settings;
 
 /**
  * The files in {@code DATA/pki}. What is there and still right stays; what is missing, is for other names, was signed by
- * another authority or nears its end ({@link RequiredValidity}) is issued again. The authorities and the service accounts' key are made
+ * another authority or nears its end ({@link MinimumCertificateValidity}) is issued again. The authorities and the service accounts' key are made
  * once: everything ever signed hangs on them.
  *
  * <p>There are three authorities. Who is certified by the first, {@code ca}, is a user or a server of the cluster. Who is
@@ -71,7 +71,7 @@ public final class ClusterPki {
             new Thread(accountKey, "account key").start();
         }
         requireValid(authority("ca", "nakhoda-ca", made).certificate());
-        RequiredValidity needed = RequiredValidity.of(clock.instant(), settings.nodeName());
+        MinimumCertificateValidity needed = MinimumCertificateValidity.of(clock.instant(), settings.nodeName());
         node(settings, needed, made);
         master(settings, needed, made);
         if (!accounts) {
@@ -96,7 +96,7 @@ public final class ClusterPki {
             }
         }
         List<String> made = new ArrayList<>();
-        RequiredValidity needed = RequiredValidity.of(clock.instant(), settings.nodeName());
+        MinimumCertificateValidity needed = MinimumCertificateValidity.of(clock.instant(), settings.nodeName());
         if (settings.controlPlaneOnly()) {
             node(settings, needed, made);
         }
@@ -126,7 +126,7 @@ public final class ClusterPki {
         return CertificateIdentity.client("kubelet-client", "system:node:" + settings.nodeName(), "system:nodes");
     }
 
-    private void master(Settings settings, RequiredValidity needed, List<String> made)
+    private void master(Settings settings, MinimumCertificateValidity needed, List<String> made)
             throws IOException, GeneralSecurityException {
         CertificateAuthority.Issued authority = authority("ca", "nakhoda-ca", made);
         for (CertificateIdentity client : clients()) {
@@ -157,7 +157,7 @@ public final class ClusterPki {
                 made);
     }
 
-    private void node(Settings settings, RequiredValidity needed, List<String> made)
+    private void node(Settings settings, MinimumCertificateValidity needed, List<String> made)
             throws IOException, GeneralSecurityException {
         CertificateAuthority.Issued authority = load("ca");
         String name = "system:node:" + settings.nodeName();
@@ -255,7 +255,7 @@ public final class ClusterPki {
     private void ensure(
             CertificateIdentity identity,
             CertificateAuthority.Issued authority,
-            RequiredValidity needed,
+            MinimumCertificateValidity needed,
             List<String> made)
             throws IOException, GeneralSecurityException {
         Optional<X509Certificate> present = intact(identity.file());
@@ -277,7 +277,7 @@ public final class ClusterPki {
             X509Certificate certificate,
             CertificateIdentity identity,
             X509Certificate authority,
-            RequiredValidity needed)
+            MinimumCertificateValidity needed)
             throws GeneralSecurityException {
         try {
             certificate.verify(authority.getPublicKey());

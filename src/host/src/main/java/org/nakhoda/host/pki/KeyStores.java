@@ -33,7 +33,7 @@ record KeyStores(Path directory, Clock clock) {
             CertificateIdentity server,
             CertificateAuthority.Issued authority,
             X509Certificate masters,
-            RequiredValidity needed,
+            MinimumCertificateValidity needed,
             List<String> made)
             throws IOException, GeneralSecurityException {
         Optional<String> present = password();

@@ -25,8 +25,8 @@ class CertificateFilesTest {
     private Path folder;
 
     private CertificateFiles files;
-    private SignedKey first;
-    private SignedKey second;
+    private KeyWithCertificate first;
+    private KeyWithCertificate second;
 
     @BeforeEach
     void aNodeWithItsFirstCertificate() throws Exception {
@@ -68,13 +68,13 @@ class CertificateFilesTest {
         return files.current().orElseThrow().getSubjectX500Principal().getName();
     }
 
-    private String key(SignedKey signed) throws Exception {
+    private String key(KeyWithCertificate signed) throws Exception {
         CertificateFiles other = new CertificateFiles(folder.resolve("other"), "kubelet");
         other.replace(signed);
         return Files.readString(other.key());
     }
 
-    private static SignedKey signed(String name) throws Exception {
+    private static KeyWithCertificate signed(String name) throws Exception {
         KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
         generator.initialize(256);
         KeyPair keys = generator.generateKeyPair();
@@ -92,6 +92,6 @@ class CertificateFilesTest {
         try (PemWriter writer = new PemWriter(pem)) {
             writer.writeObject(new PemObject("CERTIFICATE", der));
         }
-        return new SignedKey(keys.getPrivate(), pem.toString());
+        return new KeyWithCertificate(keys.getPrivate(), pem.toString());
     }
 }

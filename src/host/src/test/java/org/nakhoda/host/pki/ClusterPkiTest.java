@@ -387,7 +387,8 @@ class ClusterPkiTest {
     @Test
     void mastersDoNotRenewOnOneDay() {
         assertThat(Stream.of("master-1", "master-2", "master-3")
-                        .map(name -> RequiredValidity.of(NOW, name).until().truncatedTo(ChronoUnit.DAYS)))
+                        .map(name ->
+                                MinimumCertificateValidity.of(NOW, name).until().truncatedTo(ChronoUnit.DAYS)))
                 .doesNotHaveDuplicates()
                 .allMatch(until -> !until.isBefore(NOW.plus(Duration.ofDays(30))))
                 .allMatch(until -> until.isBefore(NOW.plus(Duration.ofDays(40))));

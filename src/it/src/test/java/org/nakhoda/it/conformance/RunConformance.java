@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.nakhoda.host.datadir.FileTree;
+import org.nakhoda.host.datadir.DirectoryTreeOperations;
 import org.nakhoda.it.cluster.Containerd2;
 import org.nakhoda.it.cluster.Kubectl;
 import org.nakhoda.it.cluster.Shell;
@@ -35,7 +35,7 @@ public final class RunConformance {
     public static void main(String[] words) throws IOException, InterruptedException {
         Path built = Path.of(words[0]);
         Path beside = built.resolve("registry");
-        FileTree.delete(beside);
+        DirectoryTreeOperations.delete(beside);
         TestRegistry.certify(new Shell(List.of(), Map.of(), Files.createDirectories(beside)), beside, Network.CLIENTS);
         Map<String, String> settings = Map.of(
                 "PATH",
@@ -61,7 +61,7 @@ public final class RunConformance {
                     registry);
             exit = run(suite, machines.master().data().resolve("admin.kubeconfig"), words.length > 1 ? words[1] : "");
         }
-        FileTree.delete(beside);
+        DirectoryTreeOperations.delete(beside);
         System.exit(exit);
     }
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.nakhoda.config.settings.FreePorts;
-import org.nakhoda.host.datadir.FileTree;
+import org.nakhoda.host.datadir.DirectoryTreeOperations;
 import org.nakhoda.it.cluster.Kubectl;
 import org.nakhoda.it.cluster.Pki;
 import org.nakhoda.it.cluster.Shell;
@@ -61,7 +61,7 @@ abstract class WarDeploymentContract {
     /** Arquillian checks an adapter's configuration before any method of a test is run. */
     static ArquillianExtension arquillian(Setup setup) {
         try {
-            FileTree.createPassable(FOLDER);
+            DirectoryTreeOperations.createPassable(FOLDER);
             Runtime.getRuntime().addShutdownHook(new Thread(WarDeploymentContract::clearAway));
             setup.configuration(String.join(
                             " ",

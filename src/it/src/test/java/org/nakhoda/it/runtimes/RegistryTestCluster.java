@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.nakhoda.host.datadir.FileTree;
+import org.nakhoda.host.datadir.DirectoryTreeOperations;
 import org.nakhoda.it.cluster.Kubectl;
 import org.nakhoda.it.cluster.Shell;
 import org.nakhoda.it.cluster.TestCluster;
@@ -37,7 +37,7 @@ final class RegistryTestCluster implements AutoCloseable {
     }
 
     void startRegistries() throws IOException {
-        FileTree.delete(folder);
+        DirectoryTreeOperations.delete(folder);
         Files.createDirectories(folder);
         Shell node = cluster.onNode();
         TestRegistry.certify(node, folder, ADDRESS);
@@ -158,6 +158,6 @@ final class RegistryTestCluster implements AutoCloseable {
         for (AutoCloseable part : started) {
             part.close();
         }
-        FileTree.delete(folder);
+        DirectoryTreeOperations.delete(folder);
     }
 }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.nakhoda.host.datadir.FileTree;
+import org.nakhoda.host.datadir.DirectoryTreeOperations;
 import org.nakhoda.it.cluster.ExternalPostgresServer;
 import org.nakhoda.it.cluster.Kubectl;
 import org.nakhoda.it.machines.Machine;
@@ -50,7 +50,7 @@ class ServersIT {
 
     @BeforeAll
     void makeMachines() throws IOException {
-        FileTree.delete(FOLDER);
+        DirectoryTreeOperations.delete(FOLDER);
         war = War.in(FOLDER);
         network = Network.make(COUNT + 1);
     }
@@ -62,7 +62,7 @@ class ServersIT {
             server.close();
         }
         network.close();
-        FileTree.delete(FOLDER);
+        DirectoryTreeOperations.delete(FOLDER);
     }
 
     private Server server(ServerProduct brand) throws IOException {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.host.process.HostCommand;
 
-class FileTreeTest {
+class DirectoryTreeOperationsTest {
     @Test
     void a_mount_point_is_emptied_and_a_directory_with_one_inside_is_left_alone(@TempDir Path parent)
             throws IOException {
@@ -23,10 +23,11 @@ class FileTreeTest {
             Path file =
                     Files.createFile(Files.createDirectory(disk.resolve("pki")).resolve("ca.crt"));
 
-            assertThatThrownBy(() -> FileTree.delete(parent)).hasMessageContaining(disk + " is still mounted");
+            assertThatThrownBy(() -> DirectoryTreeOperations.delete(parent))
+                    .hasMessageContaining(disk + " is still mounted");
             assertThat(file).exists();
 
-            FileTree.delete(disk);
+            DirectoryTreeOperations.delete(disk);
             assertThat(disk).isEmptyDirectory();
         } finally {
             HostCommand.run("umount", disk.toString());
@@ -41,7 +42,7 @@ class FileTreeTest {
         Files.createSymbolicLink(Files.createDirectory(target.resolve("pki")).resolve("link"), outside.getParent());
         Path link = Files.createSymbolicLink(parent.resolve("data"), target);
 
-        FileTree.deleteThroughLink(link);
+        DirectoryTreeOperations.deleteThroughLink(link);
 
         assertThat(link).isSymbolicLink().isEmptyDirectory();
         assertThat(outside).exists();
@@ -53,7 +54,7 @@ class FileTreeTest {
                 parent.resolve("closed"),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
 
-        FileTree.createPassable(closed.resolve("data/postgres"));
+        DirectoryTreeOperations.createPassable(closed.resolve("data/postgres"));
 
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(closed.resolve("data"))))
                 .isEqualTo("rwxr-xr-x");

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.config.settings.Settings;
 
 /** What people are told about a folder of certificates that were made on the first of November 2026. */
-class CertificateExpiryTest {
+class CertificateExpiryCheckTest {
     private static final Instant MADE = Instant.parse("2026-11-01T00:00:00Z");
 
     @TempDir
@@ -29,7 +29,7 @@ class CertificateExpiryTest {
     }
 
     private List<String> warnings(int days) throws Exception {
-        return CertificateExpiry.warnings(directory, MADE.plus(Duration.ofDays(days)));
+        return CertificateExpiryCheck.warnings(directory, MADE.plus(Duration.ofDays(days)));
     }
 
     @Test

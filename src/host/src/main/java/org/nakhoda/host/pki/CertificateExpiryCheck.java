@@ -18,14 +18,14 @@ import java.util.stream.Stream;
 import org.nakhoda.api.x509.Pem;
 
 /** Which certificates in a folder of keys will end before anybody renews them. */
-public final class CertificateExpiry {
+public final class CertificateExpiryCheck {
     /** Nothing replaces an authority by itself, and whatever it has signed ends with it. */
     private static final Duration AUTHORITY = Duration.ofDays(365);
 
     /** Whoever renews the others has failed for days by then. */
     private static final Duration RENEWED = Duration.ofDays(15);
 
-    private CertificateExpiry() {}
+    private CertificateExpiryCheck() {}
 
     /** In words, for people; empty if all is well. */
     public static List<String> warnings(Path pki, Instant now) throws IOException, GeneralSecurityException {

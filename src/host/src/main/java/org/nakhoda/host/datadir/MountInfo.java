@@ -14,15 +14,15 @@ import java.util.Set;
  *
  * @param options such as {@code ro} and {@code noexec}
  */
-public record Mount(Path point, String type, Set<String> options) {
+public record MountInfo(Path point, String type, Set<String> options) {
     private static final Path TABLE = Path.of("/proc/self/mounts");
 
-    public Mount {
+    public MountInfo {
         options = Set.copyOf(options);
     }
 
     /** The one that a path lies on, whether or not the path is there. */
-    public static Optional<Mount> of(Path path) throws IOException {
+    public static Optional<MountInfo> of(Path path) throws IOException {
         return of(path, table());
     }
 
@@ -58,20 +58,20 @@ public record Mount(Path point, String type, Set<String> options) {
     }
 
     /** Of two at the same point the later one hides the other. */
-    static Optional<Mount> of(Path path, List<String> table) {
+    static Optional<MountInfo> of(Path path, List<String> table) {
         return table.stream()
-                .map(Mount::parse)
+                .map(MountInfo::parse)
                 .filter(mount -> path.startsWith(mount.point))
-                .reduce((one, next) -> Comparator.comparingInt((Mount mount) -> mount.point.getNameCount())
+                .reduce((one, next) -> Comparator.comparingInt((MountInfo mount) -> mount.point.getNameCount())
                                         .compare(next, one)
                                 >= 0
                         ? next
                         : one);
     }
 
-    private static Mount parse(String line) {
+    private static MountInfo parse(String line) {
         String[] fields = line.split(" ");
-        return new Mount(point(fields[1]), fields[2], Set.of(fields[3].split(",")));
+        return new MountInfo(point(fields[1]), fields[2], Set.of(fields[3].split(",")));
     }
 
     private static Path point(String field) {

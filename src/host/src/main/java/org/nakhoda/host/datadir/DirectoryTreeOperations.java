@@ -10,8 +10,8 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 
 /** Whole folders. */
-public final class FileTree {
-    private FileTree() {}
+public final class DirectoryTreeOperations {
+    private DirectoryTreeOperations() {}
 
     /** Makes a folder, and those above it that are missing, so that every user may pass through, whatever the umask says. */
     public static void createPassable(Path folder) throws IOException {
@@ -50,7 +50,7 @@ public final class FileTree {
         }
         if (Files.isDirectory(tree, LinkOption.NOFOLLOW_LINKS)) {
             Path real = tree.toRealPath();
-            for (Path point : Mount.pointsUnder(real)) {
+            for (Path point : MountInfo.pointsUnder(real)) {
                 if (!point.equals(real)) {
                     throw new IOException(
                             "cannot delete " + tree + " because " + point + " is still mounted; unmount it first");
@@ -66,7 +66,7 @@ public final class FileTree {
 
             @Override
             public FileVisitResult postVisitDirectory(Path directory, IOException failure) throws IOException {
-                if (!directory.equals(tree) || !(onlyEmpty || Mount.isAt(tree))) {
+                if (!directory.equals(tree) || !(onlyEmpty || MountInfo.isAt(tree))) {
                     Files.deleteIfExists(directory);
                 }
                 return FileVisitResult.CONTINUE;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-class MountTest {
+class MountInfoTest {
     @Test
     void ofMountsTheInnermostAndAmongThoseTheLastCounts() {
         List<String> table = List.of(
@@ -16,9 +16,9 @@ class MountTest {
                 "/dev/vdb /my\\040data ext4 rw,noexec 0 0",
                 "/dev/vdc /my\\040data2 ext4 ro 0 0");
 
-        assertThat(Mount.of(Path.of("/my data/nakhoda"), table))
-                .hasValue(new Mount(Path.of("/my data"), "ext4", Set.of("rw", "noexec")));
-        assertThat(Mount.of(Path.of("/var/lib"), table))
+        assertThat(MountInfo.of(Path.of("/my data/nakhoda"), table))
+                .hasValue(new MountInfo(Path.of("/my data"), "ext4", Set.of("rw", "noexec")));
+        assertThat(MountInfo.of(Path.of("/var/lib"), table))
                 .hasValueSatisfying(mount -> assertThat(mount.point()).isEqualTo(Path.of("/")));
     }
 }

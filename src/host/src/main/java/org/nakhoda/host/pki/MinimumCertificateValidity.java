@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 
 /** For which time a certificate has to be valid, for not being replaced now. */
-record RequiredValidity(Instant from, Instant until) {
+record MinimumCertificateValidity(Instant from, Instant until) {
     static final Duration RENEW_BEFORE = Duration.ofDays(30);
     private static final Duration SPREAD = Duration.ofDays(10);
 
@@ -16,9 +16,10 @@ record RequiredValidity(Instant from, Instant until) {
      * Longer on one master than on another, by up to ten days: should something go wrong with what is renewed, it goes wrong on
      * one of them first.
      */
-    static RequiredValidity of(Instant now, String node) {
+    static MinimumCertificateValidity of(Instant now, String node) {
         double share = (node.hashCode() * GOLDEN >>> 1) / (double) Integer.MAX_VALUE;
-        return new RequiredValidity(now, now.plus(RENEW_BEFORE).plusSeconds((long) (SPREAD.toSeconds() * share)));
+        return new MinimumCertificateValidity(
+                now, now.plus(RENEW_BEFORE).plusSeconds((long) (SPREAD.toSeconds() * share)));
     }
 
     /** False also for one that was made while the clock was ahead. */

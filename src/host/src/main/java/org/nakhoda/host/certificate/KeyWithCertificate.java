@@ -7,4 +7,4 @@ import java.security.PrivateKey;
  *
  * @param certificate PEM
  */
-public record SignedKey(PrivateKey key, String certificate) {}
+public record KeyWithCertificate(PrivateKey key, String certificate) {}

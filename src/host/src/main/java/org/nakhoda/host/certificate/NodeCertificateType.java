@@ -1,7 +1,7 @@
 package org.nakhoda.host.certificate;
 
 /** The two certificates of a node, each with Kubernetes' signer for it. */
-public enum NodeCertificate {
+public enum NodeCertificateType {
     /** By which the API server knows the node. */
     CLIENT("kubernetes.io/kube-apiserver-client-kubelet", "client auth"),
     /** By which callers of the node's agent know that they have reached it. */
@@ -10,7 +10,7 @@ public enum NodeCertificate {
     private final String signer;
     private final String purpose;
 
-    NodeCertificate(String signer, String purpose) {
+    NodeCertificateType(String signer, String purpose) {
         this.signer = signer;
         this.purpose = purpose;
     }

@@ -34,7 +34,7 @@ public final class DatabasePreflight {
     }
 
     static Optional<String> fault(Settings.Database database) {
-        try (DatabaseServer server = ClusterStores.external(database, StoreOptions.defaults())) {
+        try (DatabaseServer server = ClusterStoreFactory.external(database, StoreOptions.defaults())) {
             return Optional.empty();
         } catch (StoreException e) {
             boolean starting = e.getCause() instanceof SQLException refused && STARTING.equals(refused.getSQLState());

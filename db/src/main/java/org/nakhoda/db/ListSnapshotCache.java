@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.Revision;
-import org.nakhoda.db.memory.ClusterState;
+import org.nakhoda.db.memory.ClusterStateSnapshot;
 import org.nakhoda.db.watch.WatchCache;
 
 /**
@@ -24,11 +24,11 @@ final class ListSnapshotCache {
     private final Object lock = new Object();
 
     @GuardedBy("lock")
-    private final Map<Past, SoftReference<ClusterState>> remembered = new LinkedHashMap<>(16, 0.75f, true) {
+    private final Map<Past, SoftReference<ClusterStateSnapshot>> remembered = new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1L;
 
         @Override
-        protected boolean removeEldestEntry(Map.Entry<Past, SoftReference<ClusterState>> eldest) {
+        protected boolean removeEldestEntry(Map.Entry<Past, SoftReference<ClusterStateSnapshot>> eldest) {
             return size() > REMEMBERED;
         }
     };
@@ -37,20 +37,20 @@ final class ListSnapshotCache {
         this.feed = feed;
     }
 
-    Optional<ClusterState> at(GroupResource resource, Revision revision) {
-        ClusterState now = feed.state();
+    Optional<ClusterStateSnapshot> at(GroupResource resource, Revision revision) {
+        ClusterStateSnapshot now = feed.state();
         if (now.revision().equals(revision)) {
             return Optional.of(now);
         }
         Past past = new Past(resource, revision);
         synchronized (lock) {
-            SoftReference<ClusterState> reference = remembered.get(past);
-            ClusterState state = reference == null ? null : reference.get();
+            SoftReference<ClusterStateSnapshot> reference = remembered.get(past);
+            ClusterStateSnapshot state = reference == null ? null : reference.get();
             if (state != null) {
                 return Optional.of(state);
             }
         }
-        Optional<ClusterState> state = feed.stateAt(resource, revision);
+        Optional<ClusterStateSnapshot> state = feed.stateAt(resource, revision);
         state.ifPresent(made -> {
             synchronized (lock) {
                 remembered.put(past, new SoftReference<>(made));

@@ -17,19 +17,19 @@ import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.db.backup.BackupSource;
-import org.nakhoda.db.encryption.MasterKeys;
+import org.nakhoda.db.encryption.MasterEncryptionKeys;
 import org.nakhoda.db.ha.DaemonThreadFactory;
 import org.nakhoda.db.ha.replication.RoleSwitchableStore;
+import org.nakhoda.db.history.CurrentObjectLoader;
 import org.nakhoda.db.history.EventPartitions;
 import org.nakhoda.db.history.EventReader;
 import org.nakhoda.db.history.HistoryCompactor;
+import org.nakhoda.db.history.HistoryRangeHash;
 import org.nakhoda.db.history.HistoryReaderPool;
-import org.nakhoda.db.history.ObjectRange;
-import org.nakhoda.db.history.RangeHash;
-import org.nakhoda.db.history.StandbyHistory;
-import org.nakhoda.db.history.StateLoader;
+import org.nakhoda.db.history.ObjectRangeDigest;
+import org.nakhoda.db.history.StandbyAwareHistory;
 import org.nakhoda.db.membership.MasterAdministration;
-import org.nakhoda.db.memory.ClusterState;
+import org.nakhoda.db.memory.ClusterStateSnapshot;
 import org.nakhoda.db.postgres.ReplaceableDatabaseServer;
 import org.nakhoda.db.schema.HibernateDatabase;
 import org.nakhoda.db.schema.SchemaMigration;
@@ -50,9 +50,9 @@ import org.nakhoda.db.store.Write;
 import org.nakhoda.db.store.WriteOutcome;
 import org.nakhoda.db.watch.WatchCache;
 import org.nakhoda.db.writer.CapacityGuard;
-import org.nakhoda.db.writer.DatabaseReconciler;
 import org.nakhoda.db.writer.GroupCommitWriter;
 import org.nakhoda.db.writer.LeadershipRow;
+import org.nakhoda.db.writer.MemoryDatabaseReconciler;
 import org.nakhoda.db.writer.WriterConnection;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -70,15 +70,15 @@ final class PostgresClusterStore implements ClusterStore, RoleSwitchableStore {
     private final ObjectIndexer indexer;
     private final StoreOptions options;
     private final EventReader reader;
-    private final StandbyHistory replayed;
+    private final StandbyAwareHistory replayed;
     private final WatchCache feed;
     private final List<CommitObserver> observers = new CopyOnWriteArrayList<>();
     private final ExecutorService history =
             Executors.newFixedThreadPool(HISTORY_THREADS, DaemonThreadFactory.named("store-history"));
     private final ExecutorService probes = Executors.newCachedThreadPool(DaemonThreadFactory.named("store-probe"));
     private final FsyncCountQuery fsyncs;
-    private final DatabaseProbe probe;
-    private final MasterKeys keys;
+    private final DatabaseWriteProbe probe;
+    private final MasterEncryptionKeys keys;
     private final ListSnapshotCache recentLists;
     private final HistoryReaderPool pastReaders;
     private final RollbackReporter rollbacks = new RollbackReporter();
@@ -97,7 +97,7 @@ final class PostgresClusterStore implements ClusterStore, RoleSwitchableStore {
     private volatile GroupCommitWriter writer;
 
     /** Set while there are others, or may be. */
-    private volatile Optional<MasterAccess> masters = Optional.empty();
+    private volatile Optional<StoreLeadershipAccess> masters = Optional.empty();
 
     /** Knows nothing yet, and takes no writes: {@link #lead} or the masters' group is to follow. */
     PostgresClusterStore(
@@ -107,12 +107,12 @@ final class PostgresClusterStore implements ClusterStore, RoleSwitchableStore {
         this.indexer = indexer;
         this.options = options;
         this.reader = new EventReader(database, indexer, options.encryption());
-        this.replayed = new StandbyHistory(reader, server.dataSource());
-        this.keys = new MasterKeys(options.encryption().configuration());
-        this.probe = new DatabaseProbe(server, probes, options.probeDeadline(), this::leads);
+        this.replayed = new StandbyAwareHistory(reader, server.dataSource());
+        this.keys = new MasterEncryptionKeys(options.encryption().configuration());
+        this.probe = new DatabaseWriteProbe(server, probes, options.probeDeadline(), this::leads);
         this.fsyncs = new FsyncCountQuery(server.dataSource(), probes);
         this.feed = new WatchCache(
-                ClusterState.of(Revision.NONE, List.of()),
+                ClusterStateSnapshot.of(Revision.NONE, List.of()),
                 Revision.NONE,
                 replayed,
                 history,
@@ -123,7 +123,7 @@ final class PostgresClusterStore implements ClusterStore, RoleSwitchableStore {
         this.pastReaders = new HistoryReaderPool(server.dataSource(), indexer, options.encryption());
     }
 
-    void with(MasterAccess access) {
+    void with(StoreLeadershipAccess access) {
         masters = Optional.of(access);
     }
 
@@ -201,8 +201,12 @@ final class PostgresClusterStore implements ClusterStore, RoleSwitchableStore {
             long epoch = beginning.in(journal);
             journal.beginRewriting(epoch);
             long begun = System.nanoTime();
-            DatabaseReconciler reconciler = new DatabaseReconciler(
-                    journal, feed, epoch, () -> new StateLoader(indexer, options.encryption()), rollbacks::report);
+            MemoryDatabaseReconciler reconciler = new MemoryDatabaseReconciler(
+                    journal,
+                    feed,
+                    epoch,
+                    () -> new CurrentObjectLoader(indexer, options.encryption()),
+                    rollbacks::report);
             reconciler.atTakeover();
             journal.prepareFor(feed.state().revision().next());
             GroupCommitWriter next = new GroupCommitWriter(
@@ -258,12 +262,12 @@ final class PostgresClusterStore implements ClusterStore, RoleSwitchableStore {
     }
 
     @Override
-    public RangeHash hash(Revision from, Revision to) throws SQLException {
+    public HistoryRangeHash hash(Revision from, Revision to) throws SQLException {
         return replayed.hash(from, to);
     }
 
     @Override
-    public ObjectRange objects(ObjectRange.Bounds bounds, Optional<Revision> since) throws SQLException {
+    public ObjectRangeDigest objects(ObjectRangeDigest.Bounds bounds, Optional<Revision> since) throws SQLException {
         return replayed.objects(bounds, since);
     }
 
@@ -293,7 +297,7 @@ final class PostgresClusterStore implements ClusterStore, RoleSwitchableStore {
     }
 
     @Override
-    public MasterKeys keys() {
+    public MasterEncryptionKeys keys() {
         return keys;
     }
 
@@ -309,17 +313,17 @@ final class PostgresClusterStore implements ClusterStore, RoleSwitchableStore {
 
     @Override
     public void awaitCurrent() {
-        masters.ifPresent(MasterAccess::awaitCurrent);
+        masters.ifPresent(StoreLeadershipAccess::awaitCurrent);
     }
 
     @Override
     public boolean isCurrent() {
-        return masters.map(MasterAccess::isCurrent).orElse(true);
+        return masters.map(StoreLeadershipAccess::isCurrent).orElse(true);
     }
 
     @Override
     public Optional<MasterAdministration> masters() {
-        return masters.map(MasterAccess::masters);
+        return masters.map(StoreLeadershipAccess::masters);
     }
 
     @Override
@@ -334,7 +338,7 @@ final class PostgresClusterStore implements ClusterStore, RoleSwitchableStore {
 
     @Override
     public ListResult list(GroupResource resource, String namespace) {
-        ClusterState state = feed.state();
+        ClusterStateSnapshot state = feed.state();
         return new ListResult(state.revision(), state.list(resource, namespace));
     }
 
@@ -437,7 +441,7 @@ final class PostgresClusterStore implements ClusterStore, RoleSwitchableStore {
         }
         // who writes first, who is written to last
         for (Runnable step : List.<Runnable>of(
-                () -> masters.ifPresent(MasterAccess::close),
+                () -> masters.ifPresent(StoreLeadershipAccess::close),
                 this::settle,
                 feed::close,
                 this::dropPrepared,

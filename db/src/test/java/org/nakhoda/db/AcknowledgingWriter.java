@@ -21,7 +21,7 @@ final class AcknowledgingWriter {
 
     public static void main(String[] arguments) throws IOException {
         ClusterStore store =
-                ClusterStores.openEmbedded(Path.of(arguments[0]), SampleObjects.INDEXER, StoreOptions.defaults());
+                ClusterStoreFactory.openEmbedded(Path.of(arguments[0]), SampleObjects.INDEXER, StoreOptions.defaults());
         String run = "run" + store.revision();
         say("ready");
         for (int t = 0; t < THREADS; t++) {

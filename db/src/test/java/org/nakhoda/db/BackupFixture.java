@@ -89,7 +89,7 @@ abstract class BackupFixture {
     ClusterStore open(StoreOptions options) {
         DatabaseServer shared =
                 PendingRestore.into(TestServers.shared(server), data, options.partitionWidth(), options.encryption());
-        ClusterStore fresh = ClusterStores.openOver(shared, SampleObjects.INDEXER, options);
+        ClusterStore fresh = ClusterStoreFactory.openOver(shared, SampleObjects.INDEXER, options);
         opened.add(fresh);
         return fresh;
     }

@@ -26,7 +26,7 @@ import org.nakhoda.api.meta.Revision;
 import org.nakhoda.config.backup.BackupException;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.CompactedException;
-import org.nakhoda.db.store.Document;
+import org.nakhoda.db.store.EncodedDocument;
 import org.nakhoda.db.store.StoreEvent;
 import org.nakhoda.db.store.StoreException;
 import org.nakhoda.db.store.StoredObject;
@@ -34,8 +34,8 @@ import org.nakhoda.db.store.Write;
 
 /** A cluster's state leaves by one store's backup and comes back by another's first start. */
 class BackupTest extends BackupFixture {
-    private static Document raw(String before, String after) {
-        return new Document(
+    private static EncodedDocument raw(String before, String after) {
+        return new EncodedDocument(
                 "raw",
                 (before + "\"metadata\":{\"uid\":\"raw\",\"resourceVersion\":\"\"}" + after)
                         .getBytes(StandardCharsets.UTF_8),

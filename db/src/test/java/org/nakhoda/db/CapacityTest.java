@@ -56,7 +56,7 @@ class CapacityTest {
                         directory.resolve("postgres.log"),
                         Duration.ofSeconds(30))) {
             StoreOptions options = StoreOptions.defaults().withObjectBytes(1 << 20);
-            store = ClusterStores.openOver(server, SampleObjects.INDEXER, options);
+            store = ClusterStoreFactory.openOver(server, SampleObjects.INDEXER, options);
             try {
                 nearlyFullDisk(disk);
                 fullMemory();

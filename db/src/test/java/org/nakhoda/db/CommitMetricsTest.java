@@ -35,7 +35,7 @@ class CommitMetricsTest {
                 DatabaseTemplate.in(directory.resolve("postgres")),
                 directory.resolve("postgres.log"),
                 Duration.ofSeconds(30));
-        store = ClusterStores.openOver(server, SampleObjects.INDEXER, StoreOptions.defaults());
+        store = ClusterStoreFactory.openOver(server, SampleObjects.INDEXER, StoreOptions.defaults());
         store.observe((changes, took) -> {
             batches.add(changes);
             times.add(took);

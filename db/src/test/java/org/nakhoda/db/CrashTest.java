@@ -81,7 +81,7 @@ class CrashTest {
         }
 
         try (ClusterStore store =
-                ClusterStores.openEmbedded(directory, SampleObjects.INDEXER, StoreOptions.defaults())) {
+                ClusterStoreFactory.openEmbedded(directory, SampleObjects.INDEXER, StoreOptions.defaults())) {
             long newest = revisions.stream().mapToLong(r -> r).max().orElseThrow();
             assertThat(store.revision().value()).isGreaterThanOrEqualTo(newest);
             for (Acknowledged write : latest.values()) {
@@ -139,7 +139,7 @@ class CrashTest {
                 DatabaseTemplate.in(directory.resolve("postgres")),
                 directory.resolve("postgres.log"),
                 Duration.ofSeconds(30));
-        ClusterStore store = ClusterStores.openOver(server, SampleObjects.INDEXER, StoreOptions.defaults());
+        ClusterStore store = ClusterStoreFactory.openOver(server, SampleObjects.INDEXER, StoreOptions.defaults());
         CollectingWatcher watcher = new CollectingWatcher(store, CONFIG_MAPS, Revision.NONE);
         Map<String, StoredObject> acknowledged = new ConcurrentHashMap<>();
         ConcurrentLinkedQueue<Long> revisions = new ConcurrentLinkedQueue<>();
@@ -184,7 +184,7 @@ class CrashTest {
                 .containsAll(revisions);
         store.close();
         try (ClusterStore reopened =
-                ClusterStores.openEmbedded(directory, SampleObjects.INDEXER, StoreOptions.defaults())) {
+                ClusterStoreFactory.openEmbedded(directory, SampleObjects.INDEXER, StoreOptions.defaults())) {
             assertThat(reopened.list(CONFIG_MAPS, "").objects())
                     .as("memory held what the database holds")
                     .usingRecursiveFieldByFieldElementComparator()

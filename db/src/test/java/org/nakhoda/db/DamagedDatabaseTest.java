@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.nakhoda.db.history.ObjectRange;
+import org.nakhoda.db.history.ObjectRangeDigest;
 import org.nakhoda.db.membership.MasterAdministration.Happening;
 import org.nakhoda.db.membership.MasterStatus;
 import org.nakhoda.db.store.StoredObject;
@@ -126,9 +126,9 @@ class DamagedDatabaseTest {
             }
         });
 
-        ObjectRange.Bounds all = new ObjectRange.Bounds(Optional.empty(), Optional.empty(), 100);
+        ObjectRangeDigest.Bounds all = new ObjectRangeDigest.Bounds(Optional.empty(), Optional.empty(), 100);
         for (int look = 0; look < 100; look++) {
-            ObjectRange there = leader.objects(all, Optional.empty());
+            ObjectRangeDigest there = leader.objects(all, Optional.empty());
             assertThat(follower.objects(all, Optional.of(there.asOf())).differsFrom(there))
                     .isEmpty();
         }

@@ -27,7 +27,7 @@ import org.nakhoda.db.membership.MasterStatus;
 import org.nakhoda.db.postgres.ExternalPostgres;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.CompactedException;
-import org.nakhoda.db.store.Document;
+import org.nakhoda.db.store.EncodedDocument;
 import org.nakhoda.db.store.StoreEvent;
 import org.nakhoda.db.store.StoredObject;
 import org.nakhoda.db.store.WatchStream;
@@ -81,7 +81,7 @@ class DatabaseFailoverTest {
     @Test
     void aTakeoverDoesNotWaitForAnIdleConnectionThatNoLongerAnswers() throws Exception {
         Duration noSocketTimeout = Duration.ZERO;
-        PostgresClusterStore store = ClusterStores.openOver(
+        PostgresClusterStore store = ClusterStoreFactory.openOver(
                 new ExternalPostgres(servers.database(), noSocketTimeout),
                 SampleObjects.INDEXER,
                 StoreOptions.defaults());
@@ -202,7 +202,7 @@ class DatabaseFailoverTest {
         Eventually.current(follower);
         // Stands for the last change of a previous leader, which only this follower received.
         Revision next = follower.revision().next();
-        Document document = SampleObjects.document(key("lost"), "1");
+        EncodedDocument document = SampleObjects.document(key("lost"), "1");
         StoredObject lost = new StoredObject(key("lost"), document.uid(), next, document.at(next), Map.of(), Map.of());
         follower.feed().publish(List.of(new StoreEvent(StoreEvent.Type.ADDED, lost, null, true)));
         ClusterStore successor = masters.get("m2");
@@ -240,7 +240,7 @@ class DatabaseFailoverTest {
     }
 
     private PostgresClusterStore open(StoreOptions options) throws IOException {
-        PostgresClusterStore store = ClusterStores.openOver(
+        PostgresClusterStore store = ClusterStoreFactory.openOver(
                 new ExternalPostgres(servers.database(), options.socketTimeout()), SampleObjects.INDEXER, options);
         opened.add(store);
         return store;

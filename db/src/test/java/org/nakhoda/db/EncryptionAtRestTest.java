@@ -27,9 +27,9 @@ import org.nakhoda.config.encryption.EncryptionConfiguration;
 import org.nakhoda.config.encryption.EncryptionException;
 import org.nakhoda.config.encryption.KeyId;
 import org.nakhoda.db.encryption.DocumentEncryption;
-import org.nakhoda.db.encryption.MasterKeys;
+import org.nakhoda.db.encryption.MasterEncryptionKeys;
 import org.nakhoda.db.encryption.ReencryptionTask;
-import org.nakhoda.db.history.RangeHash;
+import org.nakhoda.db.history.HistoryRangeHash;
 import org.nakhoda.db.store.StoreEvent;
 import org.nakhoda.db.store.StoredObject;
 import org.nakhoda.db.store.WriteOutcome;
@@ -138,8 +138,8 @@ class EncryptionAtRestTest extends BackupFixture {
         committed(create(secret("a"), "treasure"));
         long epoch = store.epoch().orElseThrow();
         store.close();
-        ReencryptionTask rewriting =
-                new ReencryptionTask(new DocumentEncryption(secrets(NEW, OLD)), new MasterKeys(secrets(NEW, OLD)));
+        ReencryptionTask rewriting = new ReencryptionTask(
+                new DocumentEncryption(secrets(NEW, OLD)), new MasterEncryptionKeys(secrets(NEW, OLD)));
         try (Connection connection = server.dataSource().getConnection()) {
             rewriting.begin(connection, epoch);
             rewriting.step(connection, epoch, store.revision());
@@ -217,7 +217,8 @@ class EncryptionAtRestTest extends BackupFixture {
             long epoch = store.epoch().orElseThrow();
             store.close();
             EncryptionConfiguration next = secrets(NEW, kms.provider());
-            ReencryptionTask rewriting = new ReencryptionTask(new DocumentEncryption(next), new MasterKeys(next));
+            ReencryptionTask rewriting =
+                    new ReencryptionTask(new DocumentEncryption(next), new MasterEncryptionKeys(next));
             rewriting.begin(connection, epoch);
             kms.keys = List.of("ring:two");
 
@@ -255,7 +256,8 @@ class EncryptionAtRestTest extends BackupFixture {
                 "drop table nakhoda.encryption; delete from nakhoda.schema_history where version in ('3', '4');"
                         + " alter table nakhoda.event drop user_name cascade, drop manager, drop parent, drop routine");
         try (Connection connection = server.dataSource().getConnection()) {
-            assertThat(RangeHash.of(connection, revision, revision).events()).isOne();
+            assertThat(HistoryRangeHash.of(connection, revision, revision).events())
+                    .isOne();
         }
 
         reopen(NEW);

@@ -19,9 +19,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.nakhoda.config.settings.Settings;
+import org.nakhoda.db.postgres.DataSourcePostgres;
 import org.nakhoda.db.postgres.DatabaseTemplate;
 import org.nakhoda.db.postgres.EmbeddedPostgres;
-import org.nakhoda.db.postgres.PooledPostgres;
 import org.nakhoda.db.schema.DatabaseCompatibilityCheck;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.StoreException;
@@ -146,18 +146,18 @@ class ExternalDatabaseRequirementsTest {
 
     @Test
     void aPoolIsRefusedForEachPromiseThatItWouldBreak() throws Exception {
-        PooledPostgres pool =
-                new PooledPostgres("jdbc/state", asGuest(new PGSimpleDataSource()), Duration.ofSeconds(30));
-        assertThat(ClusterStores.fault(pool).orElseThrow()).contains("jdbc/state", "permission denied");
+        DataSourcePostgres pool =
+                new DataSourcePostgres("jdbc/state", asGuest(new PGSimpleDataSource()), Duration.ofSeconds(30));
+        assertThat(ClusterStoreFactory.fault(pool).orElseThrow()).contains("jdbc/state", "permission denied");
         TestServers.execute(postgres, "grant create on database postgres to guest");
-        assertThat(ClusterStores.fault(pool)).isEmpty();
+        assertThat(ClusterStoreFactory.fault(pool)).isEmpty();
 
         TestServers.execute(postgres, "alter role guest set statement_timeout = '9s'");
-        assertThat(ClusterStores.fault(pool).orElseThrow()).contains("statement_timeout of 9s");
+        assertThat(ClusterStoreFactory.fault(pool).orElseThrow()).contains("statement_timeout of 9s");
         TestServers.execute(postgres, "alter role guest reset all; alter role guest set synchronous_commit = off");
-        assertThat(ClusterStores.fault(pool).orElseThrow()).contains("synchronous_commit off");
+        assertThat(ClusterStoreFactory.fault(pool).orElseThrow()).contains("synchronous_commit off");
         TestServers.execute(postgres, "alter role guest reset all; alter role guest connection limit 4");
-        assertThat(ClusterStores.fault(pool).orElseThrow()).contains("allow 5 or more");
+        assertThat(ClusterStoreFactory.fault(pool).orElseThrow()).contains("allow 5 or more");
     }
 
     @Test
@@ -173,7 +173,7 @@ class ExternalDatabaseRequirementsTest {
             }
         };
 
-        try (Connection borrowed = new PooledPostgres("jdbc/state", pool, Duration.ofSeconds(30))
+        try (Connection borrowed = new DataSourcePostgres("jdbc/state", pool, Duration.ofSeconds(30))
                 .dataSource()
                 .getConnection()) {
             assertThat(borrowed.getAutoCommit()).isTrue();
@@ -210,7 +210,7 @@ class ExternalDatabaseRequirementsTest {
                         });
             }
         };
-        Connection borrowed = new PooledPostgres("jdbc/state", pool, Duration.ofSeconds(30))
+        Connection borrowed = new DataSourcePostgres("jdbc/state", pool, Duration.ofSeconds(30))
                 .dataSource()
                 .getConnection();
 
@@ -233,7 +233,7 @@ class ExternalDatabaseRequirementsTest {
     private ClusterStore openAsGuest() {
         Settings.Database database =
                 new Settings.Database("jdbc:postgresql://127.0.0.1:" + port + "/postgres", "guest", "guest");
-        return ClusterStores.openExternal(database, directory, SampleObjects.INDEXER, StoreOptions.defaults());
+        return ClusterStoreFactory.openExternal(database, directory, SampleObjects.INDEXER, StoreOptions.defaults());
     }
 
     private long ours() throws SQLException {

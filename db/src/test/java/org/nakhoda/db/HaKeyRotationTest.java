@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import org.nakhoda.config.encryption.EncryptionConfiguration;
 import org.nakhoda.config.encryption.EncryptionException;
 import org.nakhoda.db.encryption.DocumentEncryption;
-import org.nakhoda.db.encryption.MasterKeys;
+import org.nakhoda.db.encryption.MasterEncryptionKeys;
 import org.nakhoda.db.encryption.ReencryptionTask;
 import org.nakhoda.db.membership.MasterStatus;
 import org.nakhoda.db.store.EncryptionKeyUsage;
@@ -111,7 +111,7 @@ class HaKeyRotationTest {
         PostgresClusterStore leader = masters.get("m1");
         long epoch = leader.epoch().orElseThrow();
         ReencryptionTask rewriting =
-                new ReencryptionTask(new DocumentEncryption(configuration), new MasterKeys(configuration));
+                new ReencryptionTask(new DocumentEncryption(configuration), new MasterEncryptionKeys(configuration));
         try (Connection connection = leader.server().dataSource().getConnection()) {
             rewriting.begin(connection, epoch);
             while (rewriting.pause().isPresent()) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.nakhoda.db.ha.GroupFiles;
+import org.nakhoda.db.ha.MasterGroupDirectory;
 import org.nakhoda.db.membership.MasterStatus;
 import org.nakhoda.db.membership.MasterStatus.Role;
 import org.nakhoda.db.store.ClusterStore;
@@ -175,7 +175,8 @@ class HighAvailabilityTest {
     void aMasterWhoseDiskWasFullTakesPartAgainByItself() throws Exception {
         // given three masters, one of which can write down nothing more of what they agree on
         masters.first();
-        try (SmallDisk disk = SmallDisk.at(GroupFiles.in(masters.dataDir("m2")).raft())) {
+        try (SmallDisk disk =
+                SmallDisk.at(MasterGroupDirectory.in(masters.dataDir("m2")).raft())) {
             threeMasters();
             disk.fill();
             while (troubleOf("m2").filter(words -> words.contains("disk")).isEmpty()) {

@@ -31,7 +31,7 @@ import org.nakhoda.config.backup.WriteOrigin;
 import org.nakhoda.db.backup.BackupSource;
 import org.nakhoda.db.encryption.DocumentEncryption;
 import org.nakhoda.db.history.HistoryReaderPool;
-import org.nakhoda.db.memory.ClusterState;
+import org.nakhoda.db.memory.ClusterStateSnapshot;
 import org.nakhoda.db.store.HistoryEntry;
 import org.nakhoda.db.store.HistoryFilter;
 import org.nakhoda.db.store.HistoryReader;
@@ -109,7 +109,7 @@ class HistoryRetentionTest extends BackupFixture {
         writeAsEarlierRelease(2, "two");
 
         // a follower that is upgraded before its leader reads what there is
-        ClusterState seen = ClusterState.of(new Revision(2), List.of());
+        ClusterStateSnapshot seen = ClusterStateSnapshot.of(new Revision(2), List.of());
         try (HistoryReader past =
                 new HistoryReaderPool(server.dataSource(), SampleObjects.INDEXER, DocumentEncryption.NONE).open(seen)) {
             assertThat(past.writes(ALL, Revision.NONE, new Revision(3), 9)).hasSize(2);

@@ -24,7 +24,7 @@ class LostHistoryTest {
                 directory.resolve("postgres.log"),
                 Duration.ofSeconds(30));
         try (PostgresClusterStore store =
-                ClusterStores.openOver(server, SampleObjects.INDEXER, StoreOptions.defaults())) {
+                ClusterStoreFactory.openOver(server, SampleObjects.INDEXER, StoreOptions.defaults())) {
             store.commit(create(key("kept"), "1")).join();
             WriteOutcome.Committed lost = (WriteOutcome.Committed)
                     store.commit(create(key("lost"), "1")).join();

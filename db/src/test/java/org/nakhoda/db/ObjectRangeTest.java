@@ -20,9 +20,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.meta.Revision;
-import org.nakhoda.db.history.ObjectRange;
-import org.nakhoda.db.history.ObjectRange.Bounds;
-import org.nakhoda.db.history.ObjectRange.Row;
+import org.nakhoda.db.history.ObjectRangeDigest;
+import org.nakhoda.db.history.ObjectRangeDigest.Bounds;
+import org.nakhoda.db.history.ObjectRangeDigest.Row;
 import org.nakhoda.db.postgres.DatabaseTemplate;
 import org.nakhoda.db.postgres.EmbeddedPostgres;
 import org.nakhoda.db.store.ClusterStore;
@@ -39,7 +39,7 @@ class ObjectRangeTest {
     private static EmbeddedPostgres server;
 
     private StoredObject a;
-    private ObjectRange before;
+    private ObjectRangeDigest before;
 
     @BeforeAll
     static void startServer() {
@@ -121,8 +121,8 @@ class ObjectRangeTest {
 
     @Test
     void rangesFollowEachOtherInTheOrderOfTheirKeys() throws Exception {
-        ObjectRange first = read(new Bounds(Optional.empty(), Optional.empty(), 2), Optional.empty());
-        ObjectRange second = read(new Bounds(Optional.of(key("b")), Optional.empty(), 2), Optional.empty());
+        ObjectRangeDigest first = read(new Bounds(Optional.empty(), Optional.empty(), 2), Optional.empty());
+        ObjectRangeDigest second = read(new Bounds(Optional.of(key("b")), Optional.empty(), 2), Optional.empty());
 
         assertThat(keys(first)).containsExactly(key("a"), key("b"));
         assertThat(keys(second)).containsExactly(key("c"));
@@ -130,22 +130,22 @@ class ObjectRangeTest {
                 .containsExactly(key("b"));
     }
 
-    private static List<ResourceKey> keys(ObjectRange range) {
+    private static List<ResourceKey> keys(ObjectRangeDigest range) {
         return range.rows().stream().map(Row::key).toList();
     }
 
-    private ObjectRange later() throws SQLException {
+    private ObjectRangeDigest later() throws SQLException {
         return read(ALL, Optional.of(before.asOf()));
     }
 
-    private static ObjectRange read(Bounds bounds, Optional<Revision> since) throws SQLException {
+    private static ObjectRangeDigest read(Bounds bounds, Optional<Revision> since) throws SQLException {
         try (Connection connection = server.dataSource().getConnection()) {
-            return ObjectRange.read(connection, bounds, since);
+            return ObjectRangeDigest.read(connection, bounds, since);
         }
     }
 
     private static ClusterStore open() {
-        return ClusterStores.openOver(TestServers.shared(server), SampleObjects.INDEXER, StoreOptions.defaults());
+        return ClusterStoreFactory.openOver(TestServers.shared(server), SampleObjects.INDEXER, StoreOptions.defaults());
     }
 
     private static StoredObject committed(ClusterStore store, Write write) {

@@ -66,7 +66,7 @@ class PgBouncerStoreTest extends PostgresStoreContract {
     @Test
     void everyCommitIsDurableAndWaitsForLocksOnlyBriefly() throws Exception {
         TestServers.forget(server());
-        try (ClusterStore store = ClusterStores.openExternal(
+        try (ClusterStore store = ClusterStoreFactory.openExternal(
                 pooler.database(""), dataDir, SampleObjects.INDEXER, StoreOptions.defaults())) {
             assertThat(CommitSettings.of(store, servers.primary())).isEqualTo(CommitSettings.DURABLE);
         }
@@ -104,7 +104,7 @@ class PgBouncerStoreTest extends PostgresStoreContract {
     void aFailoverThatThePoolerHidesIsNoticedByTheNextCommit() throws Exception {
         try (PrimaryAndStandby database = new PrimaryAndStandby();
                 PgBouncer own = poolerOf(database);
-                ClusterStore store = ClusterStores.openExternal(
+                ClusterStore store = ClusterStoreFactory.openExternal(
                         own.database(""), dataDir, SampleObjects.INDEXER, StoreOptions.defaults())) {
             store.commit(create(key("a"), "1")).join();
             database.stopReplication();

@@ -57,7 +57,7 @@ abstract class PostgresStoreContract extends ClusterStoreContract {
     }
 
     private ClusterStore open(StoreOptions options) {
-        ClusterStore fresh = ClusterStores.openOver(TestServers.shared(server()), SampleObjects.INDEXER, options);
+        ClusterStore fresh = ClusterStoreFactory.openOver(TestServers.shared(server()), SampleObjects.INDEXER, options);
         opened.add(fresh);
         return fresh;
     }
@@ -333,7 +333,7 @@ abstract class PostgresStoreContract extends ClusterStoreContract {
     void aCommitWhoseAnswerIsLostShowsUpInMemoryAndToWatchersOnce() throws Exception {
         store.close();
         SeveringProxy line = new SeveringProxy(server());
-        store = ClusterStores.openOver(line, SampleObjects.INDEXER, StoreOptions.defaults());
+        store = ClusterStoreFactory.openOver(line, SampleObjects.INDEXER, StoreOptions.defaults());
         opened.add(store);
         StoredObject before = committed(create(key("a"), "1"));
         CollectingWatcher watcher = new CollectingWatcher(store, CONFIG_MAPS, before.revision());

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.nakhoda.api.meta.Revision;
-import org.nakhoda.db.history.RangeHash;
+import org.nakhoda.db.history.HistoryRangeHash;
 import org.nakhoda.db.postgres.DatabaseTemplate;
 import org.nakhoda.db.postgres.EmbeddedPostgres;
 import org.nakhoda.db.store.ClusterStore;
@@ -56,9 +56,10 @@ class RangeHashTest {
     }
 
     /** One history, in a database with partitions of that width. */
-    private static RangeHash write(long partitionWidth) throws SQLException {
+    private static HistoryRangeHash write(long partitionWidth) throws SQLException {
         StoreOptions options = StoreOptions.defaults().withHistory(Duration.ofHours(1), 1000, partitionWidth);
-        try (ClusterStore store = ClusterStores.openOver(TestServers.shared(server), SampleObjects.INDEXER, options)) {
+        try (ClusterStore store =
+                ClusterStoreFactory.openOver(TestServers.shared(server), SampleObjects.INDEXER, options)) {
             StoredObject object = committed(store, create(key("a"), "one"));
             committed(store, create(key("b"), "{\"quoted\", (or) \\ not}"));
             committed(store, delete(committed(store, update(object, "two"))));
@@ -73,17 +74,17 @@ class RangeHashTest {
         return ((WriteOutcome.Committed) store.commit(write).join()).object();
     }
 
-    private static RangeHash hash(Revision from, Revision to) throws SQLException {
+    private static HistoryRangeHash hash(Revision from, Revision to) throws SQLException {
         try (Connection connection = server.dataSource().getConnection()) {
-            return RangeHash.of(connection, from, to);
+            return HistoryRangeHash.of(connection, from, to);
         }
     }
 
     @Test
     void the_same_history_has_the_same_hash_in_another_database() throws Exception {
-        RangeHash one = write(50);
+        HistoryRangeHash one = write(50);
         TestServers.forget(server);
-        RangeHash other = write(7);
+        HistoryRangeHash other = write(7);
 
         assertThat(other).isEqualTo(one);
         assertThat(one.events()).isEqualTo(24);
@@ -91,10 +92,10 @@ class RangeHashTest {
 
     @Test
     void whatever_is_changed_in_an_event_changes_the_hash_of_the_ranges_that_hold_it() throws Exception {
-        RangeHash whole = write(50);
+        HistoryRangeHash whole = write(50);
         Revision changed = new Revision(3);
-        RangeHash before = hash(FIRST, new Revision(2));
-        RangeHash after = hash(changed.next(), LAST);
+        HistoryRangeHash before = hash(FIRST, new Revision(2));
+        HistoryRangeHash after = hash(changed.next(), LAST);
 
         for (String change : new String[] {
             "document = replace(document, 'two', 'six')",

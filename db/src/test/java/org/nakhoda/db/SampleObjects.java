@@ -7,7 +7,7 @@ import java.util.Random;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
-import org.nakhoda.db.store.Document;
+import org.nakhoda.db.store.EncodedDocument;
 import org.nakhoda.db.store.ObjectIndexer;
 import org.nakhoda.db.store.StoredObject;
 import org.nakhoda.db.store.Write;
@@ -39,12 +39,12 @@ final class SampleObjects {
         return key(CONFIG_MAPS, "default", name);
     }
 
-    static Document document(ResourceKey key, String data) {
+    static EncodedDocument document(ResourceKey key, String data) {
         String uid = "uid-of-" + key.name();
         String before = "{\"metadata\":{\"name\":\"" + key.name() + "\",\"namespace\":\"" + key.namespace()
                 + "\",\"uid\":\"" + uid + "\",\"labels\":{\"app\":\"" + key.name() + "\"},\"resourceVersion\":\"";
         String after = "\"},\"data\":" + Json.mapper().writeValueAsString(data) + "}";
-        return new Document(
+        return new EncodedDocument(
                 uid,
                 (before + after).getBytes(StandardCharsets.UTF_8),
                 before.getBytes(StandardCharsets.UTF_8).length,

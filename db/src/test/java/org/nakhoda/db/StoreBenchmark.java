@@ -41,7 +41,8 @@ final class StoreBenchmark {
     private static ClusterStore open(Path directory, String what) {
         long cpuBegin = cpuNanos();
         long begin = System.nanoTime();
-        ClusterStore store = ClusterStores.openEmbedded(directory, SampleObjects.INDEXER, StoreOptions.defaults());
+        ClusterStore store =
+                ClusterStoreFactory.openEmbedded(directory, SampleObjects.INDEXER, StoreOptions.defaults());
         OUT.printf(
                 "%s: %d ms, %d ms of this process's CPU%n",
                 what, (System.nanoTime() - begin) / 1_000_000, (cpuNanos() - cpuBegin) / 1_000_000);

@@ -21,7 +21,7 @@ import org.nakhoda.config.encryption.EncryptionConfiguration;
 import org.nakhoda.config.settings.FreePorts;
 import org.nakhoda.config.settings.Settings;
 import org.nakhoda.db.ha.consistency.ConsistencyChecks;
-import org.nakhoda.db.identity.MasterIdentity;
+import org.nakhoda.db.identity.MasterTlsIdentity;
 import org.nakhoda.db.membership.MasterAdministration;
 import org.nakhoda.db.membership.MastersException;
 import org.nakhoda.db.membership.Member;
@@ -36,7 +36,7 @@ final class TestMasters implements AutoCloseable {
     private final Path base = TestServers.directory("nakhoda-masters-");
     private final TestMastersCa authority = new TestMastersCa();
     private Optional<Settings.Database> shared;
-    private final Map<String, StoreMasters.Place> places = new LinkedHashMap<>();
+    private final Map<String, StoreGroupMembership.Place> places = new LinkedHashMap<>();
     private final Map<String, PostgresClusterStore> open = Collections.synchronizedMap(new LinkedHashMap<>());
 
     TestMasters() {
@@ -55,21 +55,22 @@ final class TestMasters implements AutoCloseable {
 
     /** A master that is alone. */
     PostgresClusterStore first() {
-        StoreMasters.Place place = place("m1");
+        StoreGroupMembership.Place place = place("m1");
         if (shared.isEmpty()) {
             DatabaseTemplate.in(postgres(place));
         }
-        PostgresClusterStore store = (PostgresClusterStore) shared.map(database ->
-                        ClusterStores.openExternal(database, place.dataDir(), SampleObjects.INDEXER, place.options()))
-                .orElseGet(() -> ClusterStores.openEmbedded(place.dataDir(), SampleObjects.INDEXER, place.options()));
-        store.with(new StoreMasters(store, place));
+        PostgresClusterStore store = (PostgresClusterStore) shared.map(database -> ClusterStoreFactory.openExternal(
+                        database, place.dataDir(), SampleObjects.INDEXER, place.options()))
+                .orElseGet(() ->
+                        ClusterStoreFactory.openEmbedded(place.dataDir(), SampleObjects.INDEXER, place.options()));
+        store.with(new StoreGroupMembership(store, place));
         open.put("m1", store);
         return store;
     }
 
     /** Lets another one in, as a user does, and opens it. */
     PostgresClusterStore join(String name) throws MastersException, IOException {
-        StoreMasters.Place place = place(name);
+        StoreGroupMembership.Place place = place(name);
         MasterAdministration.Admission admission =
                 leader().masters().orElseThrow().admit(place.self());
         Path masters = Files.createDirectories(place.dataDir().resolve("masters"));
@@ -81,15 +82,17 @@ final class TestMasters implements AutoCloseable {
         return start(name);
     }
 
-    private static Path postgres(StoreMasters.Place place) {
+    private static Path postgres(StoreGroupMembership.Place place) {
         return place.dataDir().resolve("postgres");
     }
 
     /** Opens one that is a member already. */
     PostgresClusterStore start(String name) throws IOException {
-        StoreMasters.Place place = places.get(name);
-        UUID group = org.nakhoda.db.ha.GroupFiles.in(place.dataDir()).group().orElseThrow();
-        PostgresClusterStore store = ClusterStores.openGrouped(place, group, SampleObjects.INDEXER);
+        StoreGroupMembership.Place place = places.get(name);
+        UUID group = org.nakhoda.db.ha.MasterGroupDirectory.in(place.dataDir())
+                .group()
+                .orElseThrow();
+        PostgresClusterStore store = ClusterStoreFactory.openGrouped(place, group, SampleObjects.INDEXER);
         open.put(name, store);
         return store;
     }
@@ -109,11 +112,11 @@ final class TestMasters implements AutoCloseable {
 
     /** For its next start. */
     void encrypt(String name, EncryptionConfiguration configuration) {
-        StoreMasters.Place place = place(name);
+        StoreGroupMembership.Place place = place(name);
         StoreOptions options = place.options().withEncryption(configuration);
         places.put(
                 name,
-                new StoreMasters.Place(
+                new StoreGroupMembership.Place(
                         place.dataDir(),
                         place.pki(),
                         place.self(),
@@ -180,7 +183,7 @@ final class TestMasters implements AutoCloseable {
     /** What a master of this name can ask the first one, whether it is a member or not. */
     ObjectNode ask(String caller, PeerRequest question) throws IOException {
         try (PeerClient peers =
-                new PeerClient(MasterIdentity.context(place(caller).pki()), Duration.ofSeconds(30))) {
+                new PeerClient(MasterTlsIdentity.context(place(caller).pki()), Duration.ofSeconds(30))) {
             return peers.ask(place("m1").self(), question, Duration.ofSeconds(30));
         }
     }
@@ -188,7 +191,7 @@ final class TestMasters implements AutoCloseable {
     /** See {@link ConsistencyChecks#of}. */
     List<String> compare(String follower, String leader) throws IOException, SQLException {
         try (PeerClient peers =
-                new PeerClient(MasterIdentity.context(place(follower).pki()), Duration.ofSeconds(30))) {
+                new PeerClient(MasterTlsIdentity.context(place(follower).pki()), Duration.ofSeconds(30))) {
             return ConsistencyChecks.of(get(follower), peers, place(leader).self());
         }
     }
@@ -198,7 +201,7 @@ final class TestMasters implements AutoCloseable {
         return place(name).dataDir();
     }
 
-    private StoreMasters.Place place(String name) {
+    private StoreGroupMembership.Place place(String name) {
         return places.computeIfAbsent(name, n -> {
             String address = "127.0.0." + (10 + places.size());
             Path data = TestServers.subdirectory(base, n);
@@ -213,7 +216,7 @@ final class TestMasters implements AutoCloseable {
             // a busy test machine is not to look like a dead master; and every test would notice what is taken for a
             // difference by mistake
             StoreOptions options = StoreOptions.defaults().withPatience(Duration.ofSeconds(10), Duration.ofSeconds(1));
-            return new StoreMasters.Place(
+            return new StoreGroupMembership.Place(
                     data,
                     pki,
                     self,

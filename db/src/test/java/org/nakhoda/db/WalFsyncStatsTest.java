@@ -44,7 +44,8 @@ class WalFsyncStatsTest {
     @Test
     void eachCommitIsAnFsyncAtLeastAndTakesTime() throws Exception {
         DatabaseServer server = embedded(Duration.ofSeconds(30));
-        try (ClusterStore store = ClusterStores.openOver(server, SampleObjects.INDEXER, StoreOptions.defaults())) {
+        try (ClusterStore store =
+                ClusterStoreFactory.openOver(server, SampleObjects.INDEXER, StoreOptions.defaults())) {
             WalFsyncCount before = told(store, any -> true);
 
             write(store, "a");
@@ -77,7 +78,8 @@ class WalFsyncStatsTest {
         assumeTrue(Postgres15.available(), "this machine has no PostgreSQL 15 (Debian: postgresql-15)");
         try (Postgres15 postgres = Postgres15.start()) {
             DatabaseServer server = new ExternalPostgres(postgres.database(), Duration.ofSeconds(30));
-            try (ClusterStore store = ClusterStores.openOver(server, SampleObjects.INDEXER, StoreOptions.defaults())) {
+            try (ClusterStore store =
+                    ClusterStoreFactory.openOver(server, SampleObjects.INDEXER, StoreOptions.defaults())) {
                 WalFsyncCount before = told(store, any -> true);
                 write(store, "a");
                 WalFsyncCount after = told(store, now -> now.count() >= before.count() + WRITES);
@@ -95,7 +97,8 @@ class WalFsyncStatsTest {
     @Test
     void aDatabaseThatIsSilentIsNotWaitedFor() throws Exception {
         EmbeddedPostgres server = embedded(Duration.ZERO);
-        try (ClusterStore store = ClusterStores.openOver(server, SampleObjects.INDEXER, StoreOptions.defaults())) {
+        try (ClusterStore store =
+                ClusterStoreFactory.openOver(server, SampleObjects.INDEXER, StoreOptions.defaults())) {
             told(store, any -> true);
 
             signal("STOP", server.pid());
@@ -112,7 +115,7 @@ class WalFsyncStatsTest {
 
     @Test
     void aStoreThatIsClosedHasNoAnswer() {
-        ClusterStore store = ClusterStores.openOver(
+        ClusterStore store = ClusterStoreFactory.openOver(
                 embedded(Duration.ofSeconds(30)), SampleObjects.INDEXER, StoreOptions.defaults());
 
         store.close();

@@ -16,7 +16,7 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.nakhoda.client.certificate.KubeletCa;
 import org.nakhoda.client.connect.HttpClients;
-import org.nakhoda.db.identity.RenewedIdentity;
+import org.nakhoda.db.identity.ReloadingKeyManager;
 
 /**
  * Connects to agents with the API server's kubelet-client certificate. An agent must show a certificate for the address and the node
@@ -25,7 +25,7 @@ import org.nakhoda.db.identity.RenewedIdentity;
 public final class AgentDialer {
     private static final int MAX_POOLS = 8;
 
-    private final RenewedIdentity identity;
+    private final ReloadingKeyManager identity;
     private final X509ExtendedTrustManager caTrust;
     private final Executor executor;
     private final Object poolsLock = new Object();
@@ -41,7 +41,7 @@ public final class AgentDialer {
     /** Connections and TLS sessions that were all verified by the same bindings. */
     private record Pool(AgentTrustManager trust, HttpClient http, RawConnectionDialer dialer) {}
 
-    private AgentDialer(RenewedIdentity identity, X509ExtendedTrustManager caTrust, Executor executor) {
+    private AgentDialer(ReloadingKeyManager identity, X509ExtendedTrustManager caTrust, Executor executor) {
         this.identity = identity;
         this.caTrust = caTrust;
         this.executor = executor;

@@ -8,7 +8,7 @@ import java.security.cert.Certificate;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import org.nakhoda.api.x509.Pem;
-import org.nakhoda.db.identity.RenewedIdentity;
+import org.nakhoda.db.identity.ReloadingKeyManager;
 
 /** Reads certificates and keys from PEM, for connections that this server opens. */
 public final class PemClientCertificate {
@@ -21,8 +21,8 @@ public final class PemClientCertificate {
      *
      * @param key PKCS#8
      */
-    public static RenewedIdentity load(Path certificate, Path key) throws IOException, GeneralSecurityException {
-        return RenewedIdentity.ofPem(certificate, key);
+    public static ReloadingKeyManager load(Path certificate, Path key) throws IOException, GeneralSecurityException {
+        return ReloadingKeyManager.ofPem(certificate, key);
     }
 
     /**

@@ -12,7 +12,7 @@ import org.nakhoda.apiserver.admission.AdmissionPlugin.Operation;
 import org.nakhoda.apiserver.admission.WriteHook.Reservation;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.db.store.ClusterStore;
-import org.nakhoda.db.store.Document;
+import org.nakhoda.db.store.EncodedDocument;
 import org.nakhoda.db.store.StoreException;
 import org.nakhoda.db.store.Write;
 import org.nakhoda.db.store.WriteOutcome;
@@ -68,7 +68,7 @@ final class CreateHandler {
         Reservation reservation = admission.reserve(admitted);
         Consumer<Reservation> end = Reservation::released;
         try {
-            Document document = commits.encode(call.type(), object);
+            EncodedDocument document = commits.encode(call.type(), object);
             ObjectLimits.checkObject(document, new byte[0]);
             if (call.options().dryRun()) {
                 if (store.get(call.key(name)).isPresent()) {

@@ -9,7 +9,7 @@ import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.representation.DeletionResponse;
 import org.nakhoda.apiserver.request.representation.StoredShape;
 import org.nakhoda.db.store.ClusterStore;
-import org.nakhoda.db.store.Document;
+import org.nakhoda.db.store.EncodedDocument;
 import org.nakhoda.db.store.StoredObject;
 import org.nakhoda.db.store.Write;
 import org.nakhoda.db.store.WriteOutcome;
@@ -150,7 +150,7 @@ final class DeleteHandler {
         }
     }
 
-    private static Document document(Write write) {
+    private static EncodedDocument document(Write write) {
         return write instanceof Write.Delete delete ? delete.lastState() : ((Write.Update) write).document();
     }
 

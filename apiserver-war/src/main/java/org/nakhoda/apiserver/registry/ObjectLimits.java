@@ -3,7 +3,7 @@ package org.nakhoda.apiserver.registry;
 import org.nakhoda.api.json.DecodedHeapEstimate;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
-import org.nakhoda.db.store.Document;
+import org.nakhoda.db.store.EncodedDocument;
 import tools.jackson.databind.JsonNode;
 
 /** The largest request body and the largest stored object, measured by the heap that they take when decoded. */
@@ -42,7 +42,7 @@ final class ObjectLimits {
      * @param before the stored object that is replaced; empty for a creation
      * @throws ApiException REQUEST_ENTITY_TOO_LARGE
      */
-    static void checkObject(Document document, byte[] before) {
+    static void checkObject(EncodedDocument document, byte[] before) {
         byte[] json = document.json();
         if (json.length <= ALWAYS_SMALL) {
             return;

@@ -9,7 +9,7 @@ import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.admission.WriteHook.Reservation;
 import org.nakhoda.apiserver.request.representation.CanonicalEncoder;
 import org.nakhoda.db.store.ClusterStore;
-import org.nakhoda.db.store.Document;
+import org.nakhoda.db.store.EncodedDocument;
 import org.nakhoda.db.store.StoreException;
 import org.nakhoda.db.store.Write;
 import org.nakhoda.db.store.WriteOutcome;
@@ -25,7 +25,7 @@ final class StoreCommitter {
         this.catalogue = catalogue;
     }
 
-    Document encode(ResourceType type, ObjectNode object) {
+    EncodedDocument encode(ResourceType type, ObjectNode object) {
         if (type.conversion() == null) {
             return CanonicalEncoder.encode(type, object);
         }

@@ -17,7 +17,7 @@ import org.nakhoda.apiserver.admission.AdmissionPlugin.Operation;
 import org.nakhoda.apiserver.admission.WriteHook.Reservation;
 import org.nakhoda.apiserver.request.representation.StoredShape;
 import org.nakhoda.db.store.ClusterStore;
-import org.nakhoda.db.store.Document;
+import org.nakhoda.db.store.EncodedDocument;
 import org.nakhoda.db.store.StoreException;
 import org.nakhoda.db.store.StoredObject;
 import org.nakhoda.db.store.Write;
@@ -235,7 +235,7 @@ final class UpdateOperation {
     /** @return empty if another writer was quicker */
     private Optional<byte[]> commit(RequestContext call, AdmissionRequest admitted, StoredObject current) {
         ObjectNode object = admitted.object();
-        Document document = commits.encode(call.type(), object);
+        EncodedDocument document = commits.encode(call.type(), object);
         byte[] unchanged = document.at(current.revision());
         boolean completesDeletion = DeletionPlan.completed(call.type().strategy(), object);
         if (!completesDeletion && changesNothing(call, admitted, unchanged, current.json())) {

@@ -23,8 +23,8 @@ import org.nakhoda.apiserver.transport.invm.InVmControlPlane;
 import org.nakhoda.client.ClusterConnection;
 import org.nakhoda.config.datadir.DataDirectoryLayout;
 import org.nakhoda.config.settings.Settings;
-import org.nakhoda.db.ClusterStores;
-import org.nakhoda.db.postgres.PooledPostgres;
+import org.nakhoda.db.ClusterStoreFactory;
+import org.nakhoda.db.postgres.DataSourcePostgres;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,7 +51,7 @@ public final class Master implements HttpRequestHandler {
     private final ExecutorService executor = Executors.newCachedThreadPool(new Named("master"));
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, new Named("timer"));
     private volatile Settings settings;
-    private volatile Optional<PooledPostgres> pool;
+    private volatile Optional<DataSourcePostgres> pool;
     private volatile LazyJaxRsRuntime jaxRs;
     private volatile ApiServer server;
     private volatile HttpFrontend entrance;
@@ -63,7 +63,7 @@ public final class Master implements HttpRequestHandler {
      *
      * @param pool the application server's data source, if the settings name one
      */
-    public void start(Settings settings, Optional<PooledPostgres> pool, Supplier<JaxRsRuntime> jaxRs) {
+    public void start(Settings settings, Optional<DataSourcePostgres> pool, Supplier<JaxRsRuntime> jaxRs) {
         this.jaxRs = new LazyJaxRsRuntime(jaxRs);
         this.settings = settings;
         this.pool = pool;
@@ -119,7 +119,7 @@ public final class Master implements HttpRequestHandler {
         ApiServer current = server;
         if (current == null) {
             current = ApiServer.open(
-                    settings, indexer -> ClusterStores.open(settings, pool, indexer), jaxRs, timer, executor);
+                    settings, indexer -> ClusterStoreFactory.open(settings, pool, indexer), jaxRs, timer, executor);
             server = current;
         }
         if (stopped) {

@@ -19,7 +19,7 @@ import org.nakhoda.config.backup.WriteOrigin;
 import org.nakhoda.db.membership.MasterAdministration;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.CommitObserver;
-import org.nakhoda.db.store.Document;
+import org.nakhoda.db.store.EncodedDocument;
 import org.nakhoda.db.store.ListResult;
 import org.nakhoda.db.store.StoreEvent;
 import org.nakhoda.db.store.StoreException;
@@ -278,7 +278,8 @@ public class MemoryStore implements ClusterStore {
                 : new WriteOutcome.Conflict(current);
     }
 
-    private WriteOutcome committed(ResourceKey key, Document document, StoreEvent.Type type, StoredObject previous) {
+    private WriteOutcome committed(
+            ResourceKey key, EncodedDocument document, StoreEvent.Type type, StoredObject previous) {
         Revision next = new Revision(revision + 1);
         StoredObject object =
                 new StoredObject(key, document.uid(), next, document.at(next), document.labels(), document.fields());

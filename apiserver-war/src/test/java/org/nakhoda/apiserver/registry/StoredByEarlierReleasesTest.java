@@ -14,7 +14,7 @@ import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.apiserver.testing.SharedApiServer;
 import org.nakhoda.apiserver.testing.TestClient;
-import org.nakhoda.db.store.Document;
+import org.nakhoda.db.store.EncodedDocument;
 import org.nakhoda.db.store.Write;
 import org.nakhoda.db.store.WriteOutcome;
 
@@ -133,7 +133,7 @@ class StoredByEarlierReleasesTest {
                 fields.startsWith("\"metadata\":{") ? "," + fields.substring("\"metadata\":{".length()) : "}," + fields;
         String json = "{\"kind\":\"" + kind + "\",\"apiVersion\":\"" + (group.isEmpty() ? "" : group + "/") + "v1\","
                 + metadata + rest + "}";
-        Document document = new Document(
+        EncodedDocument document = new EncodedDocument(
                 uid,
                 json.getBytes(StandardCharsets.UTF_8),
                 json.indexOf(revision) + revision.length(),

@@ -31,7 +31,7 @@ import org.nakhoda.config.settings.FreePorts;
 import org.nakhoda.config.settings.Settings;
 import org.nakhoda.controllers.ControllerManager;
 import org.nakhoda.controllers.context.ControllerManagerConfig;
-import org.nakhoda.db.identity.MasterIdentity;
+import org.nakhoda.db.identity.MasterTlsIdentity;
 import org.nakhoda.db.membership.Member;
 import org.nakhoda.db.peer.ChangeStreamOutput;
 import org.nakhoda.db.peer.PeerException;
@@ -75,7 +75,7 @@ public final class HaApiServers implements AutoCloseable {
             this.store = store;
             Path own = Files.createDirectories(data.resolve(name + "/pki"));
             certificate = Keys.ALL.copyTo(own, name);
-            SSLContext tls = MasterIdentity.context(own);
+            SSLContext tls = MasterTlsIdentity.context(own);
             int peerPort = FreePorts.on(ADDRESS);
             int apiPort = FreePorts.on(ADDRESS); // nobody listens there
             masters.add(new Member(name, ADDRESS, apiPort, peerPort, 2, 3));

@@ -15,7 +15,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import org.nakhoda.apiserver.proxy.TestPki;
 import org.nakhoda.apiserver.server.ApiServer;
 import org.nakhoda.config.settings.Settings;
-import org.nakhoda.db.ClusterStores;
+import org.nakhoda.db.ClusterStoreFactory;
 
 /** What the launcher prepares for a server. */
 public final class TestDataDirectory {
@@ -67,7 +67,7 @@ public final class TestDataDirectory {
     public static ApiServer openServer(Settings settings, ScheduledExecutorService timer, ExecutorService executor) {
         return ApiServer.open(
                 settings,
-                indexer -> ClusterStores.open(settings, Optional.empty(), indexer),
+                indexer -> ClusterStoreFactory.open(settings, Optional.empty(), indexer),
                 TestRouters.JAX_RS,
                 timer,
                 executor);

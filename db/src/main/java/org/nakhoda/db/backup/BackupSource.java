@@ -21,7 +21,7 @@ import org.nakhoda.config.backup.BackupWriter;
 import org.nakhoda.config.encryption.EncryptionException;
 import org.nakhoda.config.encryption.KeyId;
 import org.nakhoda.db.encryption.DocumentEncryption;
-import org.nakhoda.db.memory.ClusterState;
+import org.nakhoda.db.memory.ClusterStateSnapshot;
 import org.nakhoda.db.store.StoredObject;
 
 /** What goes into a backup: a snapshot of memory, and the history up to the same revision. */
@@ -38,7 +38,7 @@ public final class BackupSource {
      * @throws IOException if the stream or the database fails; the backup has no end then
      */
     public static void write(
-            ClusterState state,
+            ClusterStateSnapshot state,
             DataSource dataSource,
             DocumentEncryption encryption,
             String product,
@@ -66,7 +66,7 @@ public final class BackupSource {
         writer.end();
     }
 
-    private static BackupHeader header(ClusterState state, String product, Instant now, Set<KeyId> keys) {
+    private static BackupHeader header(ClusterStateSnapshot state, String product, Instant now, Set<KeyId> keys) {
         Revision revision = state.revision();
         StoredObject system = state.get(SYSTEM_NAMESPACE);
         return system == null

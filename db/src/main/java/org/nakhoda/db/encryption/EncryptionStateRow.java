@@ -71,7 +71,7 @@ public record EncryptionStateRow(Set<KeyId> keys, Optional<String> rules) {
         }
     }
 
-    void write(EpochFence fence) throws SQLException {
+    void write(EpochFencedUpdates fence) throws SQLException {
         fence.commit(
                 "noted as (update " + TABLE + " set keys = ?, rules = ? where exists (select from led))",
                 texts(),

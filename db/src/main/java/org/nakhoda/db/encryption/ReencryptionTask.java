@@ -15,8 +15,8 @@ import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.config.encryption.EncryptionException;
 import org.nakhoda.config.encryption.KeyId;
-import org.nakhoda.db.encryption.DocumentColumn.Head;
-import org.nakhoda.db.encryption.DocumentColumn.Row;
+import org.nakhoda.db.encryption.EncryptedColumn.Head;
+import org.nakhoda.db.encryption.EncryptedColumn.Row;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * Brings all stored documents to what the leader's configuration says, in place: no revision is given, and no watcher hears of it.
  *
  * <pre>
- *   begin ── the database follows other rules ──> each {@link DocumentColumn}, step by step ──> old keys are released ──> done
+ *   begin ── the database follows other rules ──> each {@link EncryptedColumn}, step by step ──> old keys are released ──> done
  *     └───── it follows these ────────────────────────────────────────────────────────────────────────────────────────────^
  * </pre>
  *
@@ -41,8 +41,8 @@ public final class ReencryptionTask {
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(10);
 
     private final DocumentEncryption encryption;
-    private final MasterKeys keys;
-    private final Deque<DocumentColumn> columns = new ArrayDeque<>();
+    private final MasterEncryptionKeys keys;
+    private final Deque<EncryptedColumn> columns = new ArrayDeque<>();
     private boolean pending;
     private Row after = Row.BEFORE_ALL;
     private long dueAt = System.nanoTime();
@@ -51,7 +51,7 @@ public final class ReencryptionTask {
     /** The newest revision when the last current object was rewritten: later events hold nothing old. */
     private Revision horizon = Revision.NONE;
 
-    public ReencryptionTask(DocumentEncryption encryption, MasterKeys keys) {
+    public ReencryptionTask(DocumentEncryption encryption, MasterEncryptionKeys keys) {
         this.encryption = encryption;
         this.keys = keys;
     }
@@ -81,8 +81,8 @@ public final class ReencryptionTask {
         }
         Set<KeyId> both = new HashSet<>(found.keys());
         both.addAll(goal.keys());
-        note(new EncryptionStateRow(both, Optional.empty()), new EpochFence(connection, epoch));
-        columns.addAll(List.of(DocumentColumn.values()));
+        note(new EncryptionStateRow(both, Optional.empty()), new EpochFencedUpdates(connection, epoch));
+        columns.addAll(List.of(EncryptedColumn.values()));
         pending = true;
         LOG.info("Encryption configuration changed: re-encrypting the stored objects and their history");
     }
@@ -98,9 +98,9 @@ public final class ReencryptionTask {
         Duration pause = AFTER_FAILURE;
         try {
             if (columns.isEmpty()) {
-                finish(new EpochFence(connection, epoch));
+                finish(new EpochFencedUpdates(connection, epoch));
             } else {
-                advance(columns.getFirst(), new EpochFence(connection, epoch), newest);
+                advance(columns.getFirst(), new EpochFencedUpdates(connection, epoch), newest);
             }
             pause = Duration.ofNanos(System.nanoTime() - begun).multipliedBy(3);
         } finally {
@@ -108,14 +108,14 @@ public final class ReencryptionTask {
         }
     }
 
-    private void advance(DocumentColumn column, EpochFence fence, Revision newest) throws SQLException {
+    private void advance(EncryptedColumn column, EpochFencedUpdates fence, Revision newest) throws SQLException {
         List<Head> heads = column.heads(fence.connection(), after, STEP_ROWS, encryption.headLength());
         int done = rewriteSome(column, fence, heads);
-        if (column == DocumentColumn.CURRENT) {
+        if (column == EncryptedColumn.CURRENT) {
             horizon = newest;
         }
         boolean atEnd = done == heads.size() && done < STEP_ROWS;
-        if (atEnd || (column != DocumentColumn.CURRENT && after.revision().isAfter(horizon))) {
+        if (atEnd || (column != EncryptedColumn.CURRENT && after.revision().isAfter(horizon))) {
             columns.removeFirst();
             after = Row.BEFORE_ALL;
         } else {
@@ -124,7 +124,7 @@ public final class ReencryptionTask {
     }
 
     /** @return how many of the rows are dealt with: one at least, if there is one */
-    private int rewriteSome(DocumentColumn column, EpochFence fence, List<Head> heads) throws SQLException {
+    private int rewriteSome(EncryptedColumn column, EpochFencedUpdates fence, List<Head> heads) throws SQLException {
         long begun = System.nanoTime();
         Map<Row, byte[]> documents = new HashMap<>();
         long bytes = 0;
@@ -167,7 +167,7 @@ public final class ReencryptionTask {
         }
     }
 
-    private void finish(EpochFence fence) throws SQLException {
+    private void finish(EpochFencedUpdates fence) throws SQLException {
         EncryptionStateRow goal = EncryptionStateRow.following(encryption.configuration());
         note(goal, fence);
         pending = false;
@@ -177,7 +177,7 @@ public final class ReencryptionTask {
                 goal.keys().isEmpty() ? "no key" : "only " + KeyId.inWords(goal.keys()));
     }
 
-    private void note(EncryptionStateRow row, EpochFence fence) throws SQLException {
+    private void note(EncryptionStateRow row, EpochFencedUpdates fence) throws SQLException {
         row.write(fence);
         keys.learn(row.use());
     }

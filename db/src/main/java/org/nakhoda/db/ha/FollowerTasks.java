@@ -13,9 +13,9 @@ import org.nakhoda.api.retry.Backoff;
 import org.nakhoda.api.retry.RetrySchedule;
 import org.nakhoda.db.ha.consistency.ReplicaConsistencyChecker;
 import org.nakhoda.db.ha.replication.ChangeStreamReceiver;
-import org.nakhoda.db.ha.replication.Replica;
+import org.nakhoda.db.ha.replication.DatabaseReplica;
+import org.nakhoda.db.ha.replication.LocalReplicaController;
 import org.nakhoda.db.ha.replication.RoleSwitchableStore;
-import org.nakhoda.db.ha.replication.StandbyManager;
 import org.nakhoda.db.membership.Member;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,8 +32,8 @@ final class FollowerTasks implements AutoCloseable {
     private static final Duration RENEWING = Duration.ofMinutes(1);
 
     private final RoleSwitchableStore store;
-    private final Replica replica;
-    private final StandbyManager keeper;
+    private final DatabaseReplica replica;
+    private final LocalReplicaController keeper;
     private final BooleanSupplier follows;
     private final ChangeStreamReceiver feed;
     private final ReplicaConsistencyChecker check;
@@ -54,8 +54,8 @@ final class FollowerTasks implements AutoCloseable {
 
     FollowerTasks(
             RoleSwitchableStore store,
-            Replica replica,
-            StandbyManager keeper,
+            DatabaseReplica replica,
+            LocalReplicaController keeper,
             BooleanSupplier follows,
             ChangeStreamReceiver feed,
             ReplicaConsistencyChecker check,

@@ -10,10 +10,10 @@ import java.util.function.Consumer;
 import org.nakhoda.api.masters.MasterKind;
 import org.nakhoda.db.ha.consensus.Consensus;
 import org.nakhoda.db.ha.consensus.ConsensusException;
-import org.nakhoda.db.ha.consensus.MemberReport;
+import org.nakhoda.db.ha.consensus.LastMemberReport;
 import org.nakhoda.db.ha.consensus.MembershipChange;
 import org.nakhoda.db.ha.consensus.MembershipState;
-import org.nakhoda.db.ha.leadership.LeaderTerm;
+import org.nakhoda.db.ha.leadership.LeaderTermLoop;
 import org.nakhoda.db.membership.ForwardedRequestHandler;
 import org.nakhoda.db.membership.ForwardingResult;
 import org.nakhoda.db.membership.MasterAdministration;
@@ -65,7 +65,7 @@ final class GroupAdministration implements MasterAdministration {
     List<MasterStatus> own() {
         MembershipState roster = group.roster();
         Consensus consensus = group.consensus();
-        Optional<LeaderTerm> tenure = group.tenure();
+        Optional<LeaderTermLoop> tenure = group.tenure();
         List<MasterStatus> all = new ArrayList<>();
         for (Member member : roster.members().values()) {
             String name = member.name();
@@ -74,7 +74,7 @@ final class GroupAdministration implements MasterAdministration {
             MasterStatus.Role role = leads
                     ? MasterStatus.Role.LEADER
                     : consensus.votes(name) ? MasterStatus.Role.FOLLOWER : MasterStatus.Role.LEARNER;
-            Optional<MemberReport> view = tenure.flatMap(t -> t.view(name));
+            Optional<LastMemberReport> view = tenure.flatMap(t -> t.view(name));
             all.add(new MasterStatus(
                     member,
                     role,
@@ -82,18 +82,18 @@ final class GroupAdministration implements MasterAdministration {
                     roster.synchronous().contains(name),
                     leads
                             ? roster.epoch()
-                            : view.map(MemberReport::followedEpoch).orElse(0L),
+                            : view.map(LastMemberReport::followedEpoch).orElse(0L),
                     tenure.flatMap(t -> t.lag(name)).filter(lag -> !leads),
                     tenure.flatMap(t -> t.silence(name)).filter(silence -> !leads),
                     self ? ownTrouble() : trouble(tenure, view),
                     self
                             ? MasterKind.FEATURE_LEVEL
-                            : view.map(MemberReport::featureLevel).orElse(0)));
+                            : view.map(LastMemberReport::featureLevel).orElse(0)));
         }
         return all;
     }
 
-    private static Optional<String> trouble(Optional<LeaderTerm> tenure, Optional<MemberReport> view) {
+    private static Optional<String> trouble(Optional<LeaderTermLoop> tenure, Optional<LastMemberReport> view) {
         if (tenure.isEmpty()) {
             return Optional.empty();
         }
@@ -140,7 +140,7 @@ final class GroupAdministration implements MasterAdministration {
 
     @Override
     public void transfer(String name) throws MastersException {
-        LeaderTerm tenure = requireLeading();
+        LeaderTermLoop tenure = requireLeading();
         requireKnown(name);
         if (name.equals(group.self().name())) {
             throw new MastersException(Reason.CONFLICT, "master " + name + " is already the leader");
@@ -150,8 +150,8 @@ final class GroupAdministration implements MasterAdministration {
                     Reason.CONFLICT, "master " + name + " is not a voter yet: wait until it is up to date");
         }
         if (tenure.lag(name).orElse(Long.MAX_VALUE) > NEAR_BYTES
-                || tenure.view(name).filter(MemberReport::complete).isEmpty()) {
-            String why = tenure.view(name).flatMap(MemberReport::trouble).orElse("wait until it is");
+                || tenure.view(name).filter(LastMemberReport::complete).isEmpty()) {
+            String why = tenure.view(name).flatMap(LastMemberReport::trouble).orElse("wait until it is");
             throw new MastersException(Reason.CONFLICT, "master " + name + " is not up to date: " + why);
         }
         try {
@@ -164,7 +164,7 @@ final class GroupAdministration implements MasterAdministration {
 
     @Override
     public void remove(String name) throws MastersException {
-        LeaderTerm tenure = requireLeading();
+        LeaderTermLoop tenure = requireLeading();
         requireKnown(name);
         if (name.equals(group.self().name())) {
             throw new MastersException(
@@ -175,7 +175,7 @@ final class GroupAdministration implements MasterAdministration {
         long alive = group.consensus().voters().stream()
                 .filter(v -> !v.equals(name))
                 .filter(v -> v.equals(group.self().name())
-                        || tenure.view(v).filter(MemberReport::streaming).isPresent())
+                        || tenure.view(v).filter(LastMemberReport::streaming).isPresent())
                 .count();
         if (alive <= voters / 2) {
             throw new MastersException(
@@ -222,7 +222,7 @@ final class GroupAdministration implements MasterAdministration {
         }
     }
 
-    private LeaderTerm requireLeading() throws MastersException {
+    private LeaderTermLoop requireLeading() throws MastersException {
         return group.tenure()
                 .orElseThrow(() -> new MastersException(Reason.NOT_LEADING, "this master is not the leader"));
     }

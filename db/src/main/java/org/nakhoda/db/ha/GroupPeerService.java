@@ -13,22 +13,22 @@ import org.nakhoda.api.masters.MasterKind;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.api.retry.Backoff;
 import org.nakhoda.api.retry.RetrySchedule;
-import org.nakhoda.db.ha.consensus.MemberReport;
+import org.nakhoda.db.ha.consensus.LastMemberReport;
 import org.nakhoda.db.ha.consensus.MembershipState;
 import org.nakhoda.db.ha.consistency.ObjectRangeJson;
-import org.nakhoda.db.ha.leadership.LeaderTerm;
+import org.nakhoda.db.ha.leadership.LeaderTermLoop;
 import org.nakhoda.db.ha.leadership.LinearizableReads;
 import org.nakhoda.db.ha.replication.ChangeStreamReceiver;
 import org.nakhoda.db.ha.replication.ChangeStreamSender;
+import org.nakhoda.db.ha.replication.DatabaseReplica;
+import org.nakhoda.db.ha.replication.EncryptionKeyUsageJson;
 import org.nakhoda.db.ha.replication.FencedException;
 import org.nakhoda.db.ha.replication.FollowPrimaryCommand;
-import org.nakhoda.db.ha.replication.KeyUseJson;
-import org.nakhoda.db.ha.replication.Replica;
+import org.nakhoda.db.ha.replication.LocalReplicaController;
 import org.nakhoda.db.ha.replication.RoleSwitchableStore;
-import org.nakhoda.db.ha.replication.StandbyManager;
-import org.nakhoda.db.history.CorruptionErrors;
-import org.nakhoda.db.history.ObjectRange;
-import org.nakhoda.db.history.RangeHash;
+import org.nakhoda.db.history.CorruptionErrorClassifier;
+import org.nakhoda.db.history.HistoryRangeHash;
+import org.nakhoda.db.history.ObjectRangeDigest;
 import org.nakhoda.db.membership.ForwardedRequestHandler;
 import org.nakhoda.db.peer.ChangeStreamOutput;
 import org.nakhoda.db.peer.PeerException;
@@ -52,21 +52,21 @@ final class GroupPeerService implements PeerService {
 
     private final MasterGroup group;
     private final RoleSwitchableStore store;
-    private final StandbyManager keeper;
+    private final LocalReplicaController keeper;
     private final Executor executor;
     private final CorruptionReports damage;
     private final AtomicBoolean following = new AtomicBoolean();
 
     /**
      * The leader repeats its order five times a second, and a failed attempt may have copied its whole database. The longest delay is
-     * below the pause after which {@link StandbyManager} stops counting a database as stuck. Used only while {@link #following} is set.
+     * below the pause after which {@link LocalReplicaController} stops counting a database as stuck. Used only while {@link #following} is set.
      */
     private final RetrySchedule followBackoff =
             new RetrySchedule(new Backoff(Duration.ofMillis(200), Duration.ofSeconds(4)));
 
     private long orderedEpoch;
 
-    GroupPeerService(MasterGroup group, RoleSwitchableStore store, StandbyManager keeper, Executor executor) {
+    GroupPeerService(MasterGroup group, RoleSwitchableStore store, LocalReplicaController keeper, Executor executor) {
         this.group = group;
         this.store = store;
         this.keeper = keeper;
@@ -94,7 +94,7 @@ final class GroupPeerService implements PeerService {
                         caller,
                         about.path("term").asLong(0),
                         about.path("written").asLong(0),
-                        KeyUseJson.read(about));
+                        EncryptionKeyUsageJson.read(about));
             case "revision" -> revision();
             case "database" ->
                 Json.object().put("writable", store.probeExternalDatabase().isEmpty());
@@ -105,7 +105,7 @@ final class GroupPeerService implements PeerService {
                         new Revision(about.path("from").asLong()),
                         new Revision(about.path("to").asLong()));
             case "objects" -> {
-                ObjectRange.Bounds bounds = ObjectRangeJson.bounds(about);
+                ObjectRangeDigest.Bounds bounds = ObjectRangeJson.bounds(about);
                 yield ObjectRangeJson.write(read(caller, () -> store.objects(bounds, Optional.empty())));
             }
             case "damage" -> {
@@ -131,7 +131,7 @@ final class GroupPeerService implements PeerService {
 
     private ObjectNode fence(long term) throws PeerException, InterruptedException {
         try {
-            Optional<Replica.Position> position = keeper.fenceForOther(term);
+            Optional<DatabaseReplica.Position> position = keeper.fenceForOther(term);
             ObjectNode answer = Json.object().put("counts", position.isPresent());
             position.ifPresent(here -> answer.put("epoch", here.epoch()).put("end", here.end()));
             return answer;
@@ -200,7 +200,7 @@ final class GroupPeerService implements PeerService {
                 .map(bytes -> "the database is being copied: " + (bytes >> 20) + " MB so far")
                 .or(keeper::trouble)
                 .or(group::trouble);
-        return new MemberReport(
+        return new LastMemberReport(
                         keeper.followedEpoch(),
                         keeper.streaming(),
                         keeper.complete() && lack.isEmpty(),
@@ -211,7 +211,7 @@ final class GroupPeerService implements PeerService {
     }
 
     private ObjectNode revision() throws PeerException, InterruptedException {
-        LeaderTerm tenure = beginning(ANSWER);
+        LeaderTermLoop tenure = beginning(ANSWER);
         long revision = store.feed().state().revision().value();
         if (!tenure.lease().require()
                 || group.tenure().filter(now -> now == tenure).isEmpty()) {
@@ -221,12 +221,12 @@ final class GroupPeerService implements PeerService {
     }
 
     /** Who asks a master that has just been elected hears of it as soon as it leads, and need not ask again and again. */
-    private LeaderTerm beginning(Duration patience) throws PeerException, InterruptedException {
+    private LeaderTermLoop beginning(Duration patience) throws PeerException, InterruptedException {
         return group.tenureWithin(patience).orElseThrow(() -> new PeerException("this master is not the leader"));
     }
 
     private ObjectNode hash(String caller, Revision from, Revision to) throws PeerException {
-        RangeHash hash = read(caller, () -> store.hash(from, to));
+        HistoryRangeHash hash = read(caller, () -> store.hash(from, to));
         return Json.object()
                 .put("events", hash.events())
                 .put("sha256", hash.sha256())
@@ -244,7 +244,7 @@ final class GroupPeerService implements PeerService {
             try {
                 return reading.read();
             } catch (SQLException | IllegalStateException e) {
-                Optional<String> broken = CorruptionErrors.in(e);
+                Optional<String> broken = CorruptionErrorClassifier.in(e);
                 if (broken.isPresent() && !again) {
                     continue;
                 }
@@ -264,7 +264,7 @@ final class GroupPeerService implements PeerService {
     @Override
     public void feed(String caller, PeerRequest question, ChangeStreamOutput out)
             throws IOException, InterruptedException {
-        LeaderTerm tenure = beginning(FEED);
+        LeaderTermLoop tenure = beginning(FEED);
         Revision after = new Revision(question.about().path("after").asLong(0));
         boolean diverged = diverged(after, question.about().path("checksum"));
         if (diverged) {

@@ -18,13 +18,13 @@ import org.nakhoda.api.retry.RetrySchedule;
 import org.nakhoda.db.ha.consensus.Consensus;
 import org.nakhoda.db.ha.consensus.MembershipState;
 import org.nakhoda.db.ha.consistency.ReplicaConsistencyChecker;
-import org.nakhoda.db.ha.leadership.LeaderTerm;
+import org.nakhoda.db.ha.leadership.LeaderTermLoop;
 import org.nakhoda.db.ha.leadership.LinearizableReads;
 import org.nakhoda.db.ha.replication.ChangeStreamReceiver;
-import org.nakhoda.db.ha.replication.FencingRecord;
-import org.nakhoda.db.ha.replication.Replica;
+import org.nakhoda.db.ha.replication.DatabaseReplica;
+import org.nakhoda.db.ha.replication.LocalReplicaController;
+import org.nakhoda.db.ha.replication.PromisedTerm;
 import org.nakhoda.db.ha.replication.RoleSwitchableStore;
-import org.nakhoda.db.ha.replication.StandbyManager;
 import org.nakhoda.db.membership.ForwardedRequestHandler;
 import org.nakhoda.db.membership.MasterAdministration;
 import org.nakhoda.db.membership.MastersException;
@@ -70,7 +70,7 @@ public final class MasterGroup implements AutoCloseable {
     private final RequestForwarder delegations;
     private final PeerServer server;
     private final ChangeStreamReceiver follower;
-    private final CurrentRole current = new CurrentRole();
+    private final CurrentMasterRole current = new CurrentMasterRole();
     private final RoleStateMachine changes;
     private final LinearizableReads reads;
     private final FollowerTasks chores;
@@ -96,12 +96,17 @@ public final class MasterGroup implements AutoCloseable {
     private volatile ForwardedRequestHandler delegate;
 
     public MasterGroup(
-            GroupFiles files, Member self, SSLContext tls, Replica replica, RoleSwitchableStore store, Opening opening)
+            MasterGroupDirectory files,
+            Member self,
+            SSLContext tls,
+            DatabaseReplica replica,
+            RoleSwitchableStore store,
+            Opening opening)
             throws IOException {
         this.id = files.group().orElseThrow(() -> new IOException(files.directory() + " contains no Raft group ID"));
         this.self = self;
-        StandbyManager keeper =
-                new StandbyManager(replica, FencingRecord.in(files.directory()), files.directory(), self.name());
+        LocalReplicaController keeper =
+                new LocalReplicaController(replica, PromisedTerm.in(files.directory()), files.directory(), self.name());
         this.peers = new PeerClient(tls);
         this.delegations = new RequestForwarder(tls);
         this.follower = new ChangeStreamReceiver(store, peers, this::otherLeader);
@@ -217,12 +222,12 @@ public final class MasterGroup implements AutoCloseable {
         delegate = what;
     }
 
-    Optional<LeaderTerm> tenure() {
+    Optional<LeaderTermLoop> tenure() {
         return current.tenure();
     }
 
     /** {@link #tenure()}, which is waited for if this master has been elected and is about to begin. */
-    Optional<LeaderTerm> tenureWithin(Duration patience) throws InterruptedException {
+    Optional<LeaderTermLoop> tenureWithin(Duration patience) throws InterruptedException {
         return current.tenureWithin(patience, this::beginning);
     }
 

@@ -10,7 +10,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.nakhoda.db.ha.consensus.MembershipState;
-import org.nakhoda.db.ha.replication.Replica;
+import org.nakhoda.db.ha.replication.DatabaseReplica;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,7 +22,7 @@ final class ReplicationAccessControl implements AutoCloseable {
     private static final Duration PERIOD = Duration.ofMillis(500);
 
     private final String self;
-    private final Replica replica;
+    private final DatabaseReplica replica;
     private final Supplier<MembershipState> roster;
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(DaemonThreadFactory.named("masters-access"));
@@ -30,7 +30,7 @@ final class ReplicationAccessControl implements AutoCloseable {
     /** Used by the timer's thread only. */
     private boolean failing;
 
-    ReplicationAccessControl(String self, Replica replica, Supplier<MembershipState> roster) {
+    ReplicationAccessControl(String self, DatabaseReplica replica, Supplier<MembershipState> roster) {
         this.self = self;
         this.replica = replica;
         this.roster = roster;

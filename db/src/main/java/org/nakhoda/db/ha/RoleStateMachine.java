@@ -22,14 +22,14 @@ import org.nakhoda.db.ha.consensus.ConsensusException;
 import org.nakhoda.db.ha.consensus.MembershipChange;
 import org.nakhoda.db.ha.consensus.MembershipState;
 import org.nakhoda.db.ha.leadership.GroupPeerClient;
-import org.nakhoda.db.ha.leadership.LeaderTerm;
+import org.nakhoda.db.ha.leadership.LeaderTermLoop;
 import org.nakhoda.db.ha.leadership.LeadershipTransfer;
-import org.nakhoda.db.ha.leadership.Promotion;
+import org.nakhoda.db.ha.leadership.PrimaryPromotion;
 import org.nakhoda.db.ha.leadership.TakeoverRetry;
 import org.nakhoda.db.ha.replication.ChangeStreamReceiver;
-import org.nakhoda.db.ha.replication.Replica;
+import org.nakhoda.db.ha.replication.DatabaseReplica;
+import org.nakhoda.db.ha.replication.LocalReplicaController;
 import org.nakhoda.db.ha.replication.RoleSwitchableStore;
-import org.nakhoda.db.ha.replication.StandbyManager;
 import org.nakhoda.db.membership.MasterAdministration;
 import org.nakhoda.db.membership.MastersException;
 import org.nakhoda.db.membership.Member;
@@ -60,15 +60,15 @@ final class RoleStateMachine implements Consensus.Listener, AutoCloseable {
 
     private final MasterGroup group;
     private final Member self;
-    private final Replica replica;
+    private final DatabaseReplica replica;
     private final RoleSwitchableStore store;
-    private final StandbyManager keeper;
+    private final LocalReplicaController keeper;
     private final ChangeStreamReceiver follower;
     private final Executor work;
     private final GroupPeerClient others;
     private final LeadershipTransfer transfer;
     private final TakeoverRetry retry;
-    private final CurrentRole current;
+    private final CurrentMasterRole current;
     private final ScheduledExecutorService roles;
     private final Object lock = new Object();
 
@@ -81,10 +81,10 @@ final class RoleStateMachine implements Consensus.Listener, AutoCloseable {
      */
     RoleStateMachine(
             MasterGroup group,
-            CurrentRole current,
-            Replica replica,
+            CurrentMasterRole current,
+            DatabaseReplica replica,
             RoleSwitchableStore store,
-            StandbyManager keeper,
+            LocalReplicaController keeper,
             ChangeStreamReceiver follower,
             Executor work,
             ThreadFactory threads) {
@@ -192,16 +192,16 @@ final class RoleStateMachine implements Consensus.Listener, AutoCloseable {
         follower.stop();
         store.depose();
         current.mended();
-        Promotion.Outcome outcome = enlisted()
-                ? new Promotion(self, consensus(), replica, keeper, others).run(term)
-                : new Promotion.Outcome.Abandoned("the masters did not reach consensus in time");
+        PrimaryPromotion.Outcome outcome = enlisted()
+                ? new PrimaryPromotion(self, consensus(), replica, keeper, others).run(term)
+                : new PrimaryPromotion.Outcome.Abandoned("the masters did not reach consensus in time");
         store.settle();
-        if (outcome instanceof Promotion.Outcome.Promoted promoted) {
+        if (outcome instanceof PrimaryPromotion.Outcome.Promoted promoted) {
             open(term, promoted.epoch(), begin);
-        } else if (outcome instanceof Promotion.Outcome.HandOver handOver) {
+        } else if (outcome instanceof PrimaryPromotion.Outcome.HandOver handOver) {
             LOG.info("Master {} has more recent data, transferring leadership to it", handOver.name());
             transfer.atOnce(handOver.name());
-        } else if (outcome instanceof Promotion.Outcome.Abandoned abandoned) {
+        } else if (outcome instanceof PrimaryPromotion.Outcome.Abandoned abandoned) {
             LOG.info("Not becoming the leader in term {}: {}", term, abandoned.why());
         }
         if (current.is(Role.TAKING_OVER) && consensus().leadingTerm().equals(OptionalLong.of(term))) {
@@ -248,7 +248,7 @@ final class RoleStateMachine implements Consensus.Listener, AutoCloseable {
     }
 
     private void open(long term, long epoch, long begin) throws InterruptedException {
-        LeaderTerm begun = new LeaderTerm(
+        LeaderTermLoop begun = new LeaderTermLoop(
                 term,
                 epoch,
                 self,
@@ -330,15 +330,15 @@ final class RoleStateMachine implements Consensus.Listener, AutoCloseable {
             return;
         }
         LOG.warn("Leader's database crashed");
-        Optional<LeaderTerm> ended = current.latest();
+        Optional<LeaderTermLoop> ended = current.latest();
         loseDatabase();
-        ended.flatMap(LeaderTerm::successor).ifPresent(transfer::atOnce);
+        ended.flatMap(LeaderTermLoop::successor).ifPresent(transfer::atOnce);
         lookSoon();
     }
 
     private void handOverIfUnwell() {
-        Optional<LeaderTerm> tenure = current.latest();
-        Optional<String> successor = tenure.flatMap(LeaderTerm::successor).filter(this::wouldDoBetter);
+        Optional<LeaderTermLoop> tenure = current.latest();
+        Optional<String> successor = tenure.flatMap(LeaderTermLoop::successor).filter(this::wouldDoBetter);
         if (successor.isPresent() && current.latest().equals(tenure)) {
             loseDatabase();
             transfer.atOnce(successor.get());
@@ -386,7 +386,7 @@ final class RoleStateMachine implements Consensus.Listener, AutoCloseable {
                 return;
             }
         }
-        Optional<String> successor = current.tenure().flatMap(LeaderTerm::successor);
+        Optional<String> successor = current.tenure().flatMap(LeaderTermLoop::successor);
         try {
             if (successor.isPresent()) {
                 handOver(successor.get());

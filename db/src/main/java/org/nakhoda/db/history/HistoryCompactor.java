@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A partition is closed when it has a 32nd of the size, however few events that are. The newer half of the size is never
  * trimmed: watches resume from it, and a backup can be restored to any moment in it. The older half is shared fairly: the accounts
- * that hold most of it lose their oldest events first ({@link TrimPlan}).
+ * that hold most of it lose their oldest events first ({@link FairShareTrimPlan}).
  */
 public final class HistoryCompactor {
     private static final Logger LOG = LoggerFactory.getLogger(HistoryCompactor.class);
@@ -36,7 +36,7 @@ public final class HistoryCompactor {
     private final EventPartitions partitions;
     private final HistoryRetention retention;
     private final long partitionBytes;
-    private final Map<Partition, TrimPlan.Contents> measured = new HashMap<>();
+    private final Map<Partition, FairShareTrimPlan.Contents> measured = new HashMap<>();
     private long writtenSinceRun;
 
     /** The size that the history had when the disk became nearly full, and does not outgrow until there is room. */
@@ -122,7 +122,7 @@ public final class HistoryCompactor {
     private boolean step(
             Connection connection, long epoch, List<Partition> older, long excess, Consumer<Revision> compactTo)
             throws SQLException {
-        List<TrimPlan.Contents> contents = new ArrayList<>();
+        List<FairShareTrimPlan.Contents> contents = new ArrayList<>();
         for (Partition partition : older) {
             if (!measured.containsKey(partition)) {
                 measured.put(partition, PartitionTrim.measure(connection, partition));
@@ -136,7 +136,7 @@ public final class HistoryCompactor {
         // A short run of partitions may hold nothing but the events that have to stay as cuts; then a longer one is
         // tried.
         for (long wanted = Math.max(excess, partitionBytes / 2); wanted < 2 * usage.bytes; wanted *= 2) {
-            Optional<TrimPlan> plan = TrimPlan.of(contents, wanted, partitionBytes)
+            Optional<FairShareTrimPlan> plan = FairShareTrimPlan.of(contents, wanted, partitionBytes)
                     .filter(found ->
                             found.keptBytes() > 0 || found.from() > older.get(0).from());
             if (plan.isEmpty()) {
@@ -153,7 +153,7 @@ public final class HistoryCompactor {
         return true;
     }
 
-    private boolean trim(Connection connection, long epoch, TrimPlan plan, Consumer<Revision> compactTo)
+    private boolean trim(Connection connection, long epoch, FairShareTrimPlan plan, Consumer<Revision> compactTo)
             throws SQLException {
         compactTo.accept(new Revision(plan.to() - 1));
         plan.removed().forEach(removal -> measured.remove(removal.partition()));

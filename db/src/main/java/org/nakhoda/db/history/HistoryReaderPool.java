@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 import org.nakhoda.db.encryption.DocumentEncryption;
-import org.nakhoda.db.memory.ClusterState;
+import org.nakhoda.db.memory.ClusterStateSnapshot;
 import org.nakhoda.db.store.HistoryReader;
 import org.nakhoda.db.store.ObjectIndexer;
 import org.nakhoda.db.store.StoreException;
@@ -37,13 +37,13 @@ public final class HistoryReaderPool {
      *
      * @throws StoreException OVERLOADED or UNAVAILABLE
      */
-    public HistoryReader open(ClusterState state) {
+    public HistoryReader open(ClusterStateSnapshot state) {
         enter();
         Connection connection = null;
         boolean opened = false;
         try {
             connection = dataSource.getConnection();
-            StandbyHistory.awaitReplayed(connection, state.revision());
+            StandbyAwareHistory.awaitReplayed(connection, state.revision());
             Connection held = connection;
             AtomicBoolean left = new AtomicBoolean();
             HistoryReader past = new PostgresHistoryReader(state, connection, indexer, encryption, () -> {

@@ -15,10 +15,10 @@ import java.util.stream.Stream;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.db.history.EventPartitions.Partition;
 import org.nakhoda.db.schema.SchemaMigration;
-import org.nakhoda.db.store.StorageAccount;
+import org.nakhoda.db.store.StorageChargeAccount;
 
 /**
- * Carries out a {@link TrimPlan}: replaces partitions by a copy without some accounts' events. Deleting rows would free no disk
+ * Carries out a {@link FairShareTrimPlan}: replaces partitions by a copy without some accounts' events. Deleting rows would free no disk
  * space. The result says what is missing in two ways, which masters of earlier releases and backups understand as well:
  *
  * <ul>
@@ -39,24 +39,25 @@ final class PartitionTrim {
     private PartitionTrim() {}
 
     /** Reads the partition's rows, but not their large documents. */
-    static TrimPlan.Contents measure(Connection connection, Partition partition) throws SQLException {
-        Map<StorageAccount, Long> bytes = new HashMap<>();
+    static FairShareTrimPlan.Contents measure(Connection connection, Partition partition) throws SQLException {
+        Map<StorageChargeAccount, Long> bytes = new HashMap<>();
         try (Statement statement = connection.createStatement();
                 ResultSet rows = statement.executeQuery("select api_group, resource, namespace, sum(" + ROW_BYTES
                         + " + pg_column_size(document) + coalesce(pg_column_size(previous_document), 0)) from "
                         + partition.name() + " where previous_revision is distinct from 0 group by 1, 2, 3")) {
             while (rows.next()) {
                 bytes.merge(
-                        StorageAccount.of(new GroupResource(rows.getString(1), rows.getString(2)), rows.getString(3)),
+                        StorageChargeAccount.of(
+                                new GroupResource(rows.getString(1), rows.getString(2)), rows.getString(3)),
                         rows.getLong(4),
                         Long::sum);
             }
         }
-        return new TrimPlan.Contents(partition, bytes);
+        return new FairShareTrimPlan.Contents(partition, bytes);
     }
 
     /** @return false if nothing could be removed, because each of those events is needed as a cut */
-    static boolean run(Connection connection, long epoch, EventPartitions partitions, TrimPlan plan)
+    static boolean run(Connection connection, long epoch, EventPartitions partitions, FairShareTrimPlan plan)
             throws SQLException {
         String range = "revision >= " + plan.from() + " and revision < " + plan.to();
         String going = going(plan);
@@ -108,11 +109,11 @@ final class PartitionTrim {
     }
 
     /** The condition for the events that go, earlier cuts included. It is never null. */
-    private static String going(TrimPlan plan) {
+    private static String going(FairShareTrimPlan plan) {
         List<String> conditions = new ArrayList<>(List.of("previous_revision is not distinct from 0"));
-        for (TrimPlan.Removal removal : plan.removed()) {
+        for (FairShareTrimPlan.Removal removal : plan.removed()) {
             List<String> names = new ArrayList<>();
-            for (StorageAccount account : removal.accounts()) {
+            for (StorageChargeAccount account : removal.accounts()) {
                 // As hexadecimal digits, because several statements that are sent together take no parameters.
                 names.add("'"
                         + HexFormat.of()

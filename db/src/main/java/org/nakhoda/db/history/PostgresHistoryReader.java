@@ -21,7 +21,7 @@ import org.nakhoda.api.meta.Revision;
 import org.nakhoda.config.encryption.EncryptionException;
 import org.nakhoda.db.encryption.DocumentEncryption;
 import org.nakhoda.db.history.EventQueries.Span;
-import org.nakhoda.db.memory.ClusterState;
+import org.nakhoda.db.memory.ClusterStateSnapshot;
 import org.nakhoda.db.store.HistoryEntry;
 import org.nakhoda.db.store.HistoryFilter;
 import org.nakhoda.db.store.HistoryReader;
@@ -41,7 +41,7 @@ final class PostgresHistoryReader implements HistoryReader {
     /** How many changed objects a scan looks ahead. */
     private static final int KEYS = 5000;
 
-    private final ClusterState state;
+    private final ClusterStateSnapshot state;
     private final EventQueries events;
     private final List<EventPartitions.Partition> partitions;
     private final ObjectIndexer indexer;
@@ -51,7 +51,7 @@ final class PostgresHistoryReader implements HistoryReader {
 
     /** @param closed closes the connection */
     PostgresHistoryReader(
-            ClusterState state,
+            ClusterStateSnapshot state,
             Connection connection,
             ObjectIndexer indexer,
             DocumentEncryption encryption,

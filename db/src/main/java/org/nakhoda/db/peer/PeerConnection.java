@@ -14,7 +14,7 @@ import java.util.List;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
-import org.nakhoda.db.identity.MasterIdentity;
+import org.nakhoda.db.identity.MasterTlsIdentity;
 import org.nakhoda.db.store.ObjectIndexer;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -52,7 +52,7 @@ final class PeerConnection implements AutoCloseable {
             socket.setSSLParameters(parameters);
             socket.startHandshake();
             // the authority signs for masters only, so who is there matters more than under which address
-            String there = MasterIdentity.nameOf(socket.getSession()).orElse("not a master");
+            String there = MasterTlsIdentity.nameOf(socket.getSession()).orElse("not a master");
             if (!there.equals(name)) {
                 throw new IOException("the peer at " + address + ":" + port + " is " + there + ", not " + name);
             }

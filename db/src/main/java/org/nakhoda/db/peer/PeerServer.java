@@ -22,7 +22,7 @@ import javax.net.ssl.SSLSocket;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.retry.Backoff;
 import org.nakhoda.api.retry.RetryDelays;
-import org.nakhoda.db.identity.MasterIdentity;
+import org.nakhoda.db.identity.MasterTlsIdentity;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -75,7 +75,7 @@ public final class PeerServer implements AutoCloseable {
         this.listener = (SSLServerSocket) tls.getServerSocketFactory().createServerSocket();
         listener.setReuseAddress(true);
         listener.setNeedClientAuth(true);
-        listener.setEnabledProtocols(new String[] {MasterIdentity.PROTOCOL});
+        listener.setEnabledProtocols(new String[] {MasterTlsIdentity.PROTOCOL});
         try {
             listener.bind(new InetSocketAddress(address, port));
         } catch (IOException e) {
@@ -122,7 +122,7 @@ public final class PeerServer implements AutoCloseable {
             socket.setTcpNoDelay(true);
             socket.setSoTimeout(Math.toIntExact(handshake.toMillis()));
             socket.startHandshake();
-            Optional<String> name = MasterIdentity.nameOf(socket.getSession());
+            Optional<String> name = MasterTlsIdentity.nameOf(socket.getSession());
             if (name.isEmpty()) {
                 LOG.warn(
                         "Rejected a peer connection from {}: not a master",

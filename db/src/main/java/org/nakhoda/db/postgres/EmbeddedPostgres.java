@@ -79,10 +79,10 @@ public final class EmbeddedPostgres implements DatabaseServer {
     }
 
     /** Adopts the running server, or starts one; returns when it accepts connections. */
-    private Postmaster run() throws IOException, InterruptedException {
+    private PostmasterPidFile run() throws IOException, InterruptedException {
         long begin = System.nanoTime();
-        boolean adopted = Postmaster.of(folder.data()).isPresent();
-        Postmaster ready;
+        boolean adopted = PostmasterPidFile.of(folder.data()).isPresent();
+        PostmasterPidFile ready;
         if (adopted) {
             ready = life.awaitReady(begin);
         } else {

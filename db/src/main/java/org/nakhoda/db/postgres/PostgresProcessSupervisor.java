@@ -64,7 +64,7 @@ final class PostgresProcessSupervisor {
 
     private final PostgresDirectory folder;
     private final Path log;
-    private final Work<Postmaster> again;
+    private final Work<PostmasterPidFile> again;
     private final Runnable restarted;
     private final Thread keeper;
     private final Object lock = new Object();
@@ -80,7 +80,7 @@ final class PostgresProcessSupervisor {
      * @param again what brings the server back, run exclusively
      * @param restarted told afterwards, not exclusively
      */
-    PostgresProcessSupervisor(PostgresDirectory folder, Path log, Work<Postmaster> again, Runnable restarted) {
+    PostgresProcessSupervisor(PostgresDirectory folder, Path log, Work<PostmasterPidFile> again, Runnable restarted) {
         this.folder = folder;
         this.log = log;
         this.again = again;
@@ -110,7 +110,7 @@ final class PostgresProcessSupervisor {
     }
 
     /** This process is watched from now on. */
-    void begin(Postmaster server) {
+    void begin(PostmasterPidFile server) {
         synchronized (lock) {
             process = Optional.of(server.process());
             lock.notifyAll();
@@ -124,20 +124,20 @@ final class PostgresProcessSupervisor {
     }
 
     /** Starts the server, whose settings stand in its files; returns when it accepts connections. */
-    Postmaster start() throws IOException, InterruptedException {
+    PostmasterPidFile start() throws IOException, InterruptedException {
         long begin = System.nanoTime();
         PostgresLog said = PostgresLog.fromNowOn(log);
         Process server = spawn();
         try {
             return awaitReady(begin, () -> {
-                if (!server.isAlive() && Postmaster.of(folder.data()).isEmpty()) {
+                if (!server.isAlive() && PostmasterPidFile.of(folder.data()).isEmpty()) {
                     throw new PostgresStartException(
                             "PostgreSQL exited during startup: " + said.reason() + "; its log is " + log);
                 }
             });
         } catch (InterruptedException e) {
             // without a pid file, which comes a little later, nobody who has to stop it would find it
-            Postmaster.quit(server.pid());
+            PostmasterPidFile.quit(server.pid());
             ends(server.toHandle(), Stop.IMMEDIATE.limit);
             throw e;
         }
@@ -160,7 +160,7 @@ final class PostgresProcessSupervisor {
     }
 
     /** Waits until the server that runs already accepts connections. */
-    Postmaster awaitReady(long begin) throws IOException, InterruptedException {
+    PostmasterPidFile awaitReady(long begin) throws IOException, InterruptedException {
         return awaitReady(begin, () -> {});
     }
 
@@ -169,11 +169,11 @@ final class PostgresProcessSupervisor {
         void check() throws IOException;
     }
 
-    private Postmaster awaitReady(long begin, Hope hope) throws IOException, InterruptedException {
+    private PostmasterPidFile awaitReady(long begin, Hope hope) throws IOException, InterruptedException {
         long deadline = begin + START_LIMIT.toNanos();
         long seen = begin;
         while (true) {
-            Optional<Postmaster> running = Postmaster.of(folder.data());
+            Optional<PostmasterPidFile> running = PostmasterPidFile.of(folder.data());
             if (running.isPresent() && running.get().ready()) {
                 return running.get();
             }
@@ -200,14 +200,14 @@ final class PostgresProcessSupervisor {
         long deadline = System.nanoTime() + STOP_LIMIT.toNanos();
         List<Long> asked = List.of();
         while (true) {
-            List<Long> orphans = Postmaster.workingOn(folder.data());
+            List<Long> orphans = PostmasterPidFile.workingOn(folder.data());
             if (orphans.isEmpty()) {
                 Files.deleteIfExists(folder.data().resolve("postmaster.pid"));
                 return;
             }
             for (long pid : orphans) {
                 if (!asked.contains(pid)) {
-                    Postmaster.quit(pid);
+                    PostmasterPidFile.quit(pid);
                 }
             }
             asked = orphans;
@@ -232,7 +232,7 @@ final class PostgresProcessSupervisor {
      * @throws PostgresStartException if it does not end
      */
     void stop(Stop how) throws IOException, InterruptedException {
-        Optional<Postmaster> running = Postmaster.of(folder.data());
+        Optional<PostmasterPidFile> running = PostmasterPidFile.of(folder.data());
         if (running.isEmpty()) {
             return;
         }
@@ -240,7 +240,7 @@ final class PostgresProcessSupervisor {
         if (how == Stop.FAST) {
             running.get().shutDown();
         } else {
-            Postmaster.quit(server.pid());
+            PostmasterPidFile.quit(server.pid());
         }
         if (!ends(server, how.limit)) {
             // to kill it is another crash, but one that ends a clean shutdown is not for us to decide
@@ -255,7 +255,7 @@ final class PostgresProcessSupervisor {
     private static boolean ends(ProcessHandle server, Duration limit) throws InterruptedException {
         long begin = System.nanoTime();
         CompletableFuture<ProcessHandle> exit = server.onExit();
-        while (Postmaster.runs(server)) {
+        while (PostmasterPidFile.runs(server)) {
             if (System.nanoTime() - begin >= limit.toNanos()) {
                 return false;
             }

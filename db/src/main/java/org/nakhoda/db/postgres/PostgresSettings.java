@@ -60,7 +60,7 @@ final class PostgresSettings {
      *
      * @param files where the rules of access and the certificates are
      */
-    static String replica(ReplicaSettings replica, ReplicaFiles files) {
+    static String replica(ReplicaSettings replica, ReplicaConfigFiles files) {
         return """
                 # Written by Nakhoda at every start.
                 listen_addresses = %s

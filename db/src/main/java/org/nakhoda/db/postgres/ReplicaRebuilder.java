@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.nakhoda.db.identity.MasterIdentity;
+import org.nakhoda.db.identity.MasterTlsIdentity;
 import org.nakhoda.db.postgres.ReplicationException.Reason;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,7 +25,7 @@ final class ReplicaRebuilder {
 
     private final PostgresDirectory folder;
     private final ReplicaSettings replica;
-    private final ReplicaServer server;
+    private final ReplicaPostgresProcess server;
     private final Object lock = new Object();
 
     @GuardedBy("lock")
@@ -37,7 +37,7 @@ final class ReplicaRebuilder {
      */
     private record Copy(Optional<BaseBackup> stream, boolean follow) {}
 
-    ReplicaRebuilder(PostgresDirectory folder, ReplicaSettings replica, ReplicaServer server) {
+    ReplicaRebuilder(PostgresDirectory folder, ReplicaSettings replica, ReplicaPostgresProcess server) {
         this.folder = folder;
         this.replica = replica;
         this.server = server;
@@ -71,7 +71,7 @@ final class ReplicaRebuilder {
 
     private BaseBackup ask(ReplicationSource source) {
         try {
-            return BaseBackup.begin(source, MasterIdentity.context(replica.pki()));
+            return BaseBackup.begin(source, MasterTlsIdentity.context(replica.pki()));
         } catch (IOException e) {
             throw noCopy(source, e);
         }

@@ -51,7 +51,7 @@ public final class ReplicatedPostgres implements DatabaseServer {
     private final PGSimpleDataSource dataSource;
     private final PGSimpleDataSource questions;
     private final ReplicationSql replication;
-    private final ReplicaServer server;
+    private final ReplicaPostgresProcess server;
     private final ReplicaRebuilder rebuilding;
 
     private volatile Runnable restarted = () -> {};
@@ -70,7 +70,8 @@ public final class ReplicatedPostgres implements DatabaseServer {
         this.dataSource = local(socketTimeout);
         this.questions = local(ANSWER_LIMIT);
         this.replication = new ReplicationSql(questions);
-        this.server = new ReplicaServer(folder, log, replica, replication, this::usePassword, () -> restarted.run());
+        this.server =
+                new ReplicaPostgresProcess(folder, log, replica, replication, this::usePassword, () -> restarted.run());
         this.rebuilding = new ReplicaRebuilder(folder, replica, server);
     }
 

@@ -34,7 +34,7 @@ public final class SessionSettings {
             if (direct || preparesBehindPooler) {
                 driver.setPrepareThreshold(prepareThreshold);
             }
-            return direct ? connection : TransactionSettings.around(connection);
+            return direct ? connection : PerTransactionSettingsConnection.around(connection);
         } catch (SQLException | RuntimeException e) {
             connection.close();
             throw e;
@@ -61,7 +61,7 @@ public final class SessionSettings {
 
     /** Makes statements that are created from now on wait for a lock only a few seconds. */
     public static void limitLockWaits(Connection connection) throws SQLException {
-        if (!TransactionSettings.addTo(connection, "lock_timeout", LOCK_TIMEOUT)) {
+        if (!PerTransactionSettingsConnection.addTo(connection, "lock_timeout", LOCK_TIMEOUT)) {
             try (Statement statement = connection.createStatement()) {
                 statement.execute("set lock_timeout = " + PostgresSettings.quote(LOCK_TIMEOUT));
             }

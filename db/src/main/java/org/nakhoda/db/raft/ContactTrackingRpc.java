@@ -14,12 +14,12 @@ import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.protocol.TermIndex;
 
-/** Ratis' gRPC, overheard by {@link FollowerContacts}. Public and without arguments, because Ratis makes it by its name. */
+/** Ratis' gRPC, overheard by {@link LeadershipConfirmer}. Public and without arguments, because Ratis makes it by its name. */
 public final class ContactTrackingRpc implements RpcType {
     private static final String CONTACTS = "nakhoda.contacts";
 
-    static void set(Parameters parameters, FollowerContacts contacts) {
-        parameters.put(CONTACTS, contacts, FollowerContacts.class);
+    static void set(Parameters parameters, LeadershipConfirmer contacts) {
+        parameters.put(CONTACTS, contacts, LeadershipConfirmer.class);
     }
 
     @Override
@@ -33,11 +33,11 @@ public final class ContactTrackingRpc implements RpcType {
     }
 
     private static final class Factory extends GrpcFactory {
-        private final FollowerContacts contacts;
+        private final LeadershipConfirmer contacts;
 
         Factory(Parameters parameters) {
             super(parameters);
-            this.contacts = parameters.getNonNull(CONTACTS, FollowerContacts.class);
+            this.contacts = parameters.getNonNull(CONTACTS, LeadershipConfirmer.class);
         }
 
         @Override
@@ -48,7 +48,7 @@ public final class ContactTrackingRpc implements RpcType {
         }
     }
 
-    private record Overheard(RaftServer.Division server, LeaderState state, FollowerContacts contacts)
+    private record Overheard(RaftServer.Division server, LeaderState state, LeadershipConfirmer contacts)
             implements LeaderState {
         @Override
         public void onAppendEntriesReply(LogAppender appender, AppendEntriesReplyProto reply) {

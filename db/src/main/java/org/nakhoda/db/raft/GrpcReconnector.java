@@ -34,7 +34,7 @@ final class GrpcReconnector {
 
     private final RaftServer server;
     private final RaftServer.Division division;
-    private final FollowerContacts contacts;
+    private final LeadershipConfirmer contacts;
     private final LeadershipState standing;
 
     /** 0 while somebody leads; on the scheduler's thread, as the rest. */
@@ -46,7 +46,7 @@ final class GrpcReconnector {
     private boolean gone;
 
     GrpcReconnector(
-            RaftServer server, RaftServer.Division division, FollowerContacts contacts, LeadershipState standing) {
+            RaftServer server, RaftServer.Division division, LeadershipConfirmer contacts, LeadershipState standing) {
         this.server = server;
         this.division = division;
         this.contacts = contacts;

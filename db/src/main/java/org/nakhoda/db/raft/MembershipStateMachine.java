@@ -45,7 +45,7 @@ final class MembershipStateMachine extends BaseStateMachine {
     private static final Logger LOG = LoggerFactory.getLogger(MembershipStateMachine.class);
 
     private final LeadershipState standing;
-    private final FollowerContacts contacts;
+    private final LeadershipConfirmer contacts;
     private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
 
     private volatile MembershipState roster = MembershipState.EMPTY;
@@ -54,7 +54,7 @@ final class MembershipStateMachine extends BaseStateMachine {
     /** The term of the configuration applied last, on the applying thread: a new leader's first entry is one. */
     private long configured;
 
-    MembershipStateMachine(LeadershipState standing, FollowerContacts contacts) {
+    MembershipStateMachine(LeadershipState standing, LeadershipConfirmer contacts) {
         this.standing = standing;
         this.contacts = contacts;
     }

@@ -35,14 +35,14 @@ final class RaftMembership {
     private final LocalRaftRequests requests;
     private final RaftServer server;
     private final RaftServer.Division division;
-    private final FollowerContacts contacts;
+    private final LeadershipConfirmer contacts;
     private final ReentrantLock changing = new ReentrantLock();
 
     /** Who was given a vote here, and has not been seen to hold the entry that says so. */
     private final Set<String> promoted = ConcurrentHashMap.newKeySet();
 
     RaftMembership(
-            LocalRaftRequests requests, RaftServer server, RaftServer.Division division, FollowerContacts contacts) {
+            LocalRaftRequests requests, RaftServer server, RaftServer.Division division, LeadershipConfirmer contacts) {
         this.requests = requests;
         this.server = server;
         this.division = division;

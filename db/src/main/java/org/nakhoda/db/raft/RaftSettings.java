@@ -81,7 +81,7 @@ final class RaftSettings {
         return properties;
     }
 
-    static Parameters parameters(RaftTls tls, RaftCertificateFilter callers, FollowerContacts contacts)
+    static Parameters parameters(RaftTls tls, RaftCertificateFilter callers, LeadershipConfirmer contacts)
             throws IOException {
         Parameters parameters = new Parameters();
         GrpcConfigKeys.TLS.setConf(parameters, tls.config());

@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.apache.ratis.security.TlsConf.CertificatesConf;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
-import org.nakhoda.db.identity.RenewedIdentity;
+import org.nakhoda.db.identity.ReloadingKeyManager;
 
 /**
  * What a master proves itself with and whom it believes: PEM files. The authority is read once; the own certificate may be
@@ -50,9 +50,9 @@ public record RaftTls(Path authority, Path certificate, Path key, Predicate<X509
                 .build();
     }
 
-    private RenewedIdentity identity() throws IOException {
+    private ReloadingKeyManager identity() throws IOException {
         try {
-            return RenewedIdentity.ofPem(certificate, key);
+            return ReloadingKeyManager.ofPem(certificate, key);
         } catch (GeneralSecurityException e) {
             throw new IOException("the master's certificate " + certificate + " cannot be used: " + e.getMessage(), e);
         }

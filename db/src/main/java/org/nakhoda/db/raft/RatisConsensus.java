@@ -32,7 +32,7 @@ import org.nakhoda.db.ha.consensus.Consensus;
 import org.nakhoda.db.ha.consensus.ConsensusException;
 import org.nakhoda.db.ha.consensus.MembershipChange;
 import org.nakhoda.db.ha.consensus.MembershipState;
-import org.nakhoda.db.identity.MasterIdentity;
+import org.nakhoda.db.identity.MasterTlsIdentity;
 import org.nakhoda.db.membership.Member;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,10 +55,10 @@ public final class RatisConsensus implements Consensus {
     private final RaftServer.Division division;
     private final MembershipStateMachine machine;
     private final LeadershipState standing;
-    private final FollowerContacts contacts;
+    private final LeadershipConfirmer contacts;
     private final LocalRaftRequests requests;
     private final RaftMembership membership;
-    private final VoteRecord vote;
+    private final RaftVoteFile vote;
     private final RaftPeerId self;
     private final AtomicBoolean closed = new AtomicBoolean();
 
@@ -72,7 +72,7 @@ public final class RatisConsensus implements Consensus {
         this.division = server.getDivision(opening.group);
         this.requests = new LocalRaftRequests(self, opening.group);
         this.membership = new RaftMembership(requests, server, division, contacts);
-        this.vote = new VoteRecord(
+        this.vote = new RaftVoteFile(
                 division.getRaftStorage().getStorageDir().getRoot().toPath());
         vote.reserve();
     }
@@ -110,7 +110,7 @@ public final class RatisConsensus implements Consensus {
             RaftSettings.Pace pace)
             throws IOException {
         refuseOthers(directory, group);
-        new VoteRecord(directory.resolve(group.toString())).require(self.name());
+        new RaftVoteFile(directory.resolve(group.toString())).require(self.name());
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
         // Ratis finds its parts, and its threads theirs, by the context of whoever starts it
@@ -175,7 +175,7 @@ public final class RatisConsensus implements Consensus {
         final RaftGroupId group;
         final RaftExecutors threads;
         final LeadershipState standing;
-        final FollowerContacts contacts;
+        final LeadershipConfirmer contacts;
         final MembershipStateMachine machine;
         volatile RaftServer server;
 
@@ -184,7 +184,7 @@ public final class RatisConsensus implements Consensus {
             this.group = group;
             this.threads = new RaftExecutors(self.toString());
             this.standing = new LeadershipState(listener, threads.events());
-            this.contacts = new FollowerContacts(self, threads.completions());
+            this.contacts = new LeadershipConfirmer(self, threads.completions());
             this.machine = new MembershipStateMachine(standing, contacts);
         }
 
@@ -204,7 +204,7 @@ public final class RatisConsensus implements Consensus {
                     .build();
             server.start();
             RatisConsensus consensus = new RatisConsensus(this);
-            LearnerTimer.end(consensus.division);
+            LearnerElectionTimer.end(consensus.division);
             new GrpcReconnector(server, consensus.division, contacts, standing).runOn(threads.watch());
             long beat = pace.heartbeat().toMillis();
             threads.watch().scheduleAtFixedRate(contacts::beat, beat, beat, TimeUnit.MILLISECONDS);
@@ -219,7 +219,7 @@ public final class RatisConsensus implements Consensus {
         private boolean isMember(X509Certificate caller) {
             try {
                 RaftConfiguration members = server.getDivision(group).getRaftConf();
-                return MasterIdentity.nameOf(caller)
+                return MasterTlsIdentity.nameOf(caller)
                         .map(name ->
                                 members.getPeer(RaftPeerId.valueOf(name), RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER))
                         .isPresent();
@@ -382,7 +382,7 @@ public final class RatisConsensus implements Consensus {
         if (closed.compareAndSet(false, true)) {
             threads.stopWatching();
             closeQuietly(server);
-            RoleThreads.stop(division);
+            RatisRoleThreads.stop(division);
             threads.close();
         }
         try {

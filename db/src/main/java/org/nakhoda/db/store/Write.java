@@ -10,7 +10,7 @@ public sealed interface Write {
 
     WriteOrigin origin();
 
-    Document document();
+    EncodedDocument document();
 
     default Priority priority() {
         return Priority.NORMAL;
@@ -26,36 +26,36 @@ public sealed interface Write {
     }
 
     /** Holds if no object has this key. */
-    record Create(ResourceKey key, Document document, WriteOrigin origin, Priority priority) implements Write {
-        public Create(ResourceKey key, Document document, WriteOrigin origin) {
+    record Create(ResourceKey key, EncodedDocument document, WriteOrigin origin, Priority priority) implements Write {
+        public Create(ResourceKey key, EncodedDocument document, WriteOrigin origin) {
             this(key, document, origin, Priority.NORMAL);
         }
 
-        public Create(ResourceKey key, Document document) {
+        public Create(ResourceKey key, EncodedDocument document) {
             this(key, document, WriteOrigin.UNKNOWN);
         }
     }
 
     /** Holds if the object's revision is {@code expected}. */
-    record Update(ResourceKey key, Revision expected, Document document, WriteOrigin origin, Priority priority)
+    record Update(ResourceKey key, Revision expected, EncodedDocument document, WriteOrigin origin, Priority priority)
             implements Write {
-        public Update(ResourceKey key, Revision expected, Document document, WriteOrigin origin) {
+        public Update(ResourceKey key, Revision expected, EncodedDocument document, WriteOrigin origin) {
             this(key, expected, document, origin, Priority.NORMAL);
         }
 
-        public Update(ResourceKey key, Revision expected, Document document) {
+        public Update(ResourceKey key, Revision expected, EncodedDocument document) {
             this(key, expected, document, WriteOrigin.UNKNOWN);
         }
     }
 
     /** Holds if the object's revision is {@code expected}; {@code lastState} is what watchers see as deleted. */
-    record Delete(ResourceKey key, Revision expected, Document lastState, WriteOrigin origin) implements Write {
-        public Delete(ResourceKey key, Revision expected, Document lastState) {
+    record Delete(ResourceKey key, Revision expected, EncodedDocument lastState, WriteOrigin origin) implements Write {
+        public Delete(ResourceKey key, Revision expected, EncodedDocument lastState) {
             this(key, expected, lastState, WriteOrigin.UNKNOWN);
         }
 
         @Override
-        public Document document() {
+        public EncodedDocument document() {
             return lastState;
         }
 

@@ -14,7 +14,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.Revision;
-import org.nakhoda.db.memory.ClusterState;
+import org.nakhoda.db.memory.ClusterStateSnapshot;
 import org.nakhoda.db.store.CompactedException;
 import org.nakhoda.db.store.StoreEvent;
 import org.nakhoda.db.store.WatchStream;
@@ -54,11 +54,11 @@ public final class WatchCache implements AutoCloseable {
 
     /** Those that are not live yet. */
     @GuardedBy("lock")
-    private final Set<Subscription> catchingUp = new HashSet<>();
+    private final Set<WatchSubscription> catchingUp = new HashSet<>();
 
     /** Those of them whose past is being read on the executor. */
     @GuardedBy("lock")
-    private final Set<Subscription> reading = new HashSet<>();
+    private final Set<WatchSubscription> reading = new HashSet<>();
 
     @GuardedBy("lock")
     private boolean closed;
@@ -70,7 +70,7 @@ public final class WatchCache implements AutoCloseable {
     @GuardedBy("lock")
     private long evictions;
 
-    private volatile ClusterState state;
+    private volatile ClusterStateSnapshot state;
     private volatile Revision published;
     private volatile Revision compactedTo;
 
@@ -79,7 +79,7 @@ public final class WatchCache implements AutoCloseable {
      * @param buffer how many events a watcher may be behind; with the ring's bytes at most
      */
     public WatchCache(
-            ClusterState state,
+            ClusterStateSnapshot state,
             Revision compactedTo,
             EventHistory history,
             Executor executor,
@@ -98,7 +98,7 @@ public final class WatchCache implements AutoCloseable {
         this.ring = new EventRingBuffer(ringEvents, ringBytes, state.revision());
     }
 
-    public ClusterState state() {
+    public ClusterStateSnapshot state() {
         return state;
     }
 
@@ -112,11 +112,11 @@ public final class WatchCache implements AutoCloseable {
         if (events.isEmpty()) {
             return;
         }
-        ClusterState next = state.after(events);
+        ClusterStateSnapshot next = state.after(events);
         List<Runnable> signals = new ArrayList<>();
         synchronized (lock) {
             state = next;
-            List<Subscription> ended = new ArrayList<>();
+            List<WatchSubscription> ended = new ArrayList<>();
             for (StoreEvent event : events) {
                 ring.append(event);
                 unmeasured += event.heapBytes();
@@ -141,12 +141,13 @@ public final class WatchCache implements AutoCloseable {
             return;
         }
         unmeasured = 0;
-        List<Subscription.Holding> holdings = holdingsLocked();
-        long held = holdings.stream().mapToLong(Subscription.Holding::bytes).sum();
+        List<WatchSubscription.Holding> holdings = holdingsLocked();
+        long held =
+                holdings.stream().mapToLong(WatchSubscription.Holding::bytes).sum();
         long now = System.nanoTime();
         holdings.sort(Comparator.comparingLong(holding -> holding.idleSince() - now));
         // The last one stays, so that somebody gets ahead even if a single page exceeds the budget.
-        for (Subscription.Holding holding : holdings.subList(0, Math.max(0, holdings.size() - 1))) {
+        for (WatchSubscription.Holding holding : holdings.subList(0, Math.max(0, holdings.size() - 1))) {
             if (held > ringBytes * 3 / 4 && (!holding.live() || holding.bytes() >= LEAST_EVICTED_BYTES)) {
                 held -= holding.bytes();
                 evictions++;
@@ -159,11 +160,11 @@ public final class WatchCache implements AutoCloseable {
     }
 
     @GuardedBy("lock")
-    private List<Subscription.Holding> holdingsLocked() {
-        List<Subscription> all = live.all();
+    private List<WatchSubscription.Holding> holdingsLocked() {
+        List<WatchSubscription> all = live.all();
         all.addAll(catchingUp);
-        List<Subscription.Holding> holdings = new ArrayList<>();
-        for (Subscription subscription : all) {
+        List<WatchSubscription.Holding> holdings = new ArrayList<>();
+        for (WatchSubscription subscription : all) {
             subscription.holding(ring.floor()).ifPresent(holdings::add);
         }
         return holdings;
@@ -173,7 +174,7 @@ public final class WatchCache implements AutoCloseable {
     public long bufferedBytes() {
         synchronized (lock) {
             return holdingsLocked().stream()
-                    .mapToLong(Subscription.Holding::bytes)
+                    .mapToLong(WatchSubscription.Holding::bytes)
                     .sum();
         }
     }
@@ -190,8 +191,8 @@ public final class WatchCache implements AutoCloseable {
      *
      * @param upTo the history is gone up to here
      */
-    public void reset(ClusterState other, Revision upTo) {
-        List<Subscription> all;
+    public void reset(ClusterStateSnapshot other, Revision upTo) {
+        List<WatchSubscription> all;
         synchronized (lock) {
             state = other;
             ring = new EventRingBuffer(ringEvents, ringBytes, other.revision());
@@ -300,7 +301,7 @@ public final class WatchCache implements AutoCloseable {
         if (compactedTo.isAfter(after)) {
             throw new CompactedException(after, compactedTo);
         }
-        Subscription subscription = new Subscription(this, resource, namespace, after, buffer, bufferBytes);
+        WatchSubscription subscription = new WatchSubscription(this, resource, namespace, after, buffer, bufferBytes);
         synchronized (lock) {
             if (closed) {
                 subscription.end(WatchStream.State.CLOSED);
@@ -312,7 +313,7 @@ public final class WatchCache implements AutoCloseable {
         return subscription;
     }
 
-    void unsubscribe(Subscription subscription) {
+    void unsubscribe(WatchSubscription subscription) {
         synchronized (lock) {
             live.remove(subscription);
             catchingUp.remove(subscription);
@@ -320,7 +321,7 @@ public final class WatchCache implements AutoCloseable {
     }
 
     /** Moves a subscription on: at once if memory holds what it lacks, else on the executor. */
-    void catchUp(Subscription subscription) {
+    void catchUp(WatchSubscription subscription) {
         Optional<Runnable> next;
         synchronized (lock) {
             if (!catchingUp.contains(subscription) || reading.contains(subscription) || subscription.room() == 0) {
@@ -336,7 +337,7 @@ public final class WatchCache implements AutoCloseable {
         next.ifPresent(Runnable::run);
     }
 
-    private void readPastLater(Subscription subscription) {
+    private void readPastLater(WatchSubscription subscription) {
         try {
             executor.execute(() -> readPast(subscription));
         } catch (RejectedExecutionException e) {
@@ -346,7 +347,7 @@ public final class WatchCache implements AutoCloseable {
     }
 
     @GuardedBy("lock")
-    private Optional<Runnable> fromRingLocked(Subscription subscription) {
+    private Optional<Runnable> fromRingLocked(WatchSubscription subscription) {
         List<StoreEvent> past = new ArrayList<>();
         int room = subscription.room();
         long roomBytes = subscription.roomBytes();
@@ -370,7 +371,7 @@ public final class WatchCache implements AutoCloseable {
     }
 
     /** One page of the history; the next one follows when the watcher has drained it. */
-    private void readPast(Subscription subscription) {
+    private void readPast(WatchSubscription subscription) {
         List<Runnable> signals = new ArrayList<>();
         try {
             int room = Math.min(PAGE, subscription.room());
@@ -407,7 +408,7 @@ public final class WatchCache implements AutoCloseable {
         catchUp(subscription);
     }
 
-    private void end(Subscription subscription, WatchStream.State why) {
+    private void end(WatchSubscription subscription, WatchStream.State why) {
         unsubscribe(subscription);
         subscription.end(why).ifPresent(Runnable::run);
     }
@@ -417,8 +418,8 @@ public final class WatchCache implements AutoCloseable {
      *
      * @return empty if memory does not reach back that far, or the revision is still to come
      */
-    public Optional<ClusterState> stateAt(GroupResource resource, Revision revision) {
-        ClusterState now;
+    public Optional<ClusterStateSnapshot> stateAt(GroupResource resource, Revision revision) {
+        ClusterStateSnapshot now;
         List<StoreEvent> since = new ArrayList<>();
         synchronized (lock) {
             now = state;
@@ -436,7 +437,7 @@ public final class WatchCache implements AutoCloseable {
 
     @Override
     public void close() {
-        List<Subscription> all;
+        List<WatchSubscription> all;
         synchronized (lock) {
             closed = true;
             lock.notifyAll();

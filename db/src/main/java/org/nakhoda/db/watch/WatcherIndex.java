@@ -14,20 +14,20 @@ import org.nakhoda.db.store.StoreEvent;
 final class WatcherIndex {
     private record Topic(GroupResource resource, String namespace) {}
 
-    private final Map<Topic, Set<Subscription>> byTopic = new HashMap<>();
+    private final Map<Topic, Set<WatchSubscription>> byTopic = new HashMap<>();
 
-    void add(Subscription subscription) {
+    void add(WatchSubscription subscription) {
         byTopic.computeIfAbsent(topic(subscription), t -> new LinkedHashSet<>()).add(subscription);
     }
 
-    void remove(Subscription subscription) {
+    void remove(WatchSubscription subscription) {
         byTopic.computeIfPresent(topic(subscription), (topic, set) -> {
             set.remove(subscription);
             return set.isEmpty() ? null : set;
         });
     }
 
-    void forEachOf(StoreEvent event, Consumer<Subscription> consumer) {
+    void forEachOf(StoreEvent event, Consumer<WatchSubscription> consumer) {
         GroupResource resource = event.object().key().resource();
         byTopic.getOrDefault(new Topic(resource, ""), Set.of()).forEach(consumer);
         String namespace = event.object().key().namespace();
@@ -36,13 +36,13 @@ final class WatcherIndex {
         }
     }
 
-    List<Subscription> all() {
-        List<Subscription> all = new ArrayList<>();
+    List<WatchSubscription> all() {
+        List<WatchSubscription> all = new ArrayList<>();
         byTopic.values().forEach(all::addAll);
         return all;
     }
 
-    private static Topic topic(Subscription subscription) {
+    private static Topic topic(WatchSubscription subscription) {
         return new Topic(subscription.resource(), subscription.namespace());
     }
 }

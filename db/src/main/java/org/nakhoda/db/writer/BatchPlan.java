@@ -7,8 +7,8 @@ import java.util.Map;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.config.backup.WriteOrigin;
-import org.nakhoda.db.memory.ClusterState;
-import org.nakhoda.db.store.Document;
+import org.nakhoda.db.memory.ClusterStateSnapshot;
+import org.nakhoda.db.store.EncodedDocument;
 import org.nakhoda.db.store.StoreEvent;
 import org.nakhoda.db.store.StoredObject;
 import org.nakhoda.db.store.Write;
@@ -24,7 +24,7 @@ import org.nakhoda.db.store.WriteOutcome;
  */
 record BatchPlan(List<WriteOutcome> outcomes, List<StoreEvent> events, List<WriteOrigin> origins) {
     /** @param first the first revision to give */
-    static BatchPlan of(List<PendingWrite> batch, ClusterState state, Revision first) {
+    static BatchPlan of(List<PendingWrite> batch, ClusterStateSnapshot state, Revision first) {
         Planner planner = new Planner(state, first);
         List<WriteOutcome> outcomes = new ArrayList<>(batch.size());
         List<WriteOrigin> origins = new ArrayList<>(batch.size());
@@ -39,7 +39,7 @@ record BatchPlan(List<WriteOutcome> outcomes, List<StoreEvent> events, List<Writ
     }
 
     private static final class Planner {
-        private final ClusterState state;
+        private final ClusterStateSnapshot state;
         private final List<StoreEvent> events = new ArrayList<>();
 
         /** What this batch changed; a null value is a deletion. */
@@ -47,7 +47,7 @@ record BatchPlan(List<WriteOutcome> outcomes, List<StoreEvent> events, List<Writ
 
         private Revision next;
 
-        Planner(ClusterState state, Revision first) {
+        Planner(ClusterStateSnapshot state, Revision first) {
             this.state = state;
             this.next = first;
         }
@@ -74,7 +74,8 @@ record BatchPlan(List<WriteOutcome> outcomes, List<StoreEvent> events, List<Writ
                     : new WriteOutcome.Conflict(current);
         }
 
-        private WriteOutcome apply(StoreEvent.Type type, ResourceKey key, Document document, StoredObject previous) {
+        private WriteOutcome apply(
+                StoreEvent.Type type, ResourceKey key, EncodedDocument document, StoredObject previous) {
             StoredObject object = new StoredObject(
                     key,
                     document.uid(),

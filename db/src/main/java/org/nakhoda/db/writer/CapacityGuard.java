@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.nakhoda.api.meta.ResourceKey;
-import org.nakhoda.db.memory.ClusterState;
+import org.nakhoda.db.memory.ClusterStateSnapshot;
 import org.nakhoda.db.store.StoreEvent;
 import org.nakhoda.db.store.StoreException;
 import org.nakhoda.db.store.StoredObject;
@@ -31,7 +31,7 @@ public final class CapacityGuard {
             "Deletions are still accepted. Free space on that disk, or lower history-size; writes are then accepted again";
 
     private final Supplier<Optional<Path>> directory;
-    private final ObjectQuota quota;
+    private final ObjectMemoryQuota quota;
     private volatile boolean diskLow;
     private volatile long objectBytes;
     private final AtomicLong rejected = new AtomicLong();
@@ -42,7 +42,7 @@ public final class CapacityGuard {
      */
     public CapacityGuard(Supplier<Optional<Path>> directory, long objectLimit) {
         this.directory = directory;
-        this.quota = new ObjectQuota(objectLimit);
+        this.quota = new ObjectMemoryQuota(objectLimit);
     }
 
     /** @param rejected writes since this master began to lead */
@@ -54,7 +54,7 @@ public final class CapacityGuard {
         return new Usage(objectBytes, diskLow, rejected.get());
     }
 
-    void recount(ClusterState state) {
+    void recount(ClusterStateSnapshot state) {
         quota.recount(state);
         objectBytes = quota.total();
     }
@@ -84,7 +84,7 @@ public final class CapacityGuard {
     }
 
     /** Fails the writes that have no room, and returns the others. */
-    List<PendingWrite> admit(List<PendingWrite> batch, ClusterState state) {
+    List<PendingWrite> admit(List<PendingWrite> batch, ClusterStateSnapshot state) {
         checkDisk();
         quota.beginBatch();
         List<PendingWrite> admitted = new ArrayList<>(batch.size());

@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
  *   LEADING ───────────────────────────────────────────────> RECOVERING
  *    │ │  <───────────────────────────────────────────────────┘  │  │
  *    │ │    reconnected, no transaction under way, and memory     │  │
- *    │ │    and database agree ({@link DatabaseReconciler})       │  │
+ *    │ │    and database agree ({@link MemoryDatabaseReconciler})       │  │
  *    │ └───────── a statement found another epoch ──> DEPOSED <───┘  │
  *    │                                                 │             │
  *    └──────────────────── close ──────────────> CLOSED <────────────┘
@@ -69,7 +69,7 @@ public final class GroupCommitWriter implements AutoCloseable {
 
     private final WatchCache feed;
     private final WriterConnection journal;
-    private final DatabaseReconciler reconciler;
+    private final MemoryDatabaseReconciler reconciler;
     private final long epoch;
     private final String holder;
     private final int batchMax;
@@ -104,7 +104,7 @@ public final class GroupCommitWriter implements AutoCloseable {
     public GroupCommitWriter(
             WatchCache feed,
             WriterConnection journal,
-            DatabaseReconciler reconciler,
+            MemoryDatabaseReconciler reconciler,
             long epoch,
             String holder,
             int batchMax,
@@ -271,7 +271,7 @@ public final class GroupCommitWriter implements AutoCloseable {
             LOG.warn("Postponing re-encryption: {}", e.getMessage());
         } catch (SQLException e) {
             LOG.warn("Failed to re-encrypt documents, retrying later", e);
-            if (WriteFailure.of(e) == WriteFailure.UNKNOWN) {
+            if (WriteFailureType.of(e) == WriteFailureType.UNKNOWN) {
                 enter(Phase.RECOVERING);
             }
         }
@@ -302,7 +302,7 @@ public final class GroupCommitWriter implements AutoCloseable {
             }
         } catch (SQLException e) {
             LOG.warn("Failed to compact the history, retrying later", e);
-            if (WriteFailure.of(e) == WriteFailure.UNKNOWN) {
+            if (WriteFailureType.of(e) == WriteFailureType.UNKNOWN) {
                 enter(Phase.RECOVERING);
             }
         }
@@ -371,7 +371,7 @@ public final class GroupCommitWriter implements AutoCloseable {
     }
 
     private void failed(List<PendingWrite> batch, SQLException e) {
-        switch (WriteFailure.of(e)) {
+        switch (WriteFailureType.of(e)) {
             case BAD_DATA -> {
                 if (batch.size() > 1) {
                     batch.forEach(this::commitAlone);

@@ -14,13 +14,13 @@ import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.config.backup.WriteOrigin;
 import org.nakhoda.db.encryption.DocumentEncryption;
-import org.nakhoda.db.encryption.MasterKeys;
+import org.nakhoda.db.encryption.MasterEncryptionKeys;
 import org.nakhoda.db.encryption.ReencryptionTask;
 import org.nakhoda.db.history.EventPartitions;
 import org.nakhoda.db.history.EventReader;
 import org.nakhoda.db.history.HistoryCompactor;
 import org.nakhoda.db.history.HistoryRetention;
-import org.nakhoda.db.memory.ClusterState;
+import org.nakhoda.db.memory.ClusterStateSnapshot;
 import org.nakhoda.db.postgres.DatabaseServer;
 import org.nakhoda.db.postgres.SessionSettings;
 import org.nakhoda.db.schema.HibernateDatabase;
@@ -57,7 +57,7 @@ public final class WriterConnection implements AutoCloseable {
             EventPartitions partitions,
             HistoryRetention retention,
             DocumentEncryption encryption,
-            MasterKeys keys) {
+            MasterEncryptionKeys keys) {
         this.dataSource = server.dataSource();
         this.external = server.directory().isEmpty();
         this.database = database;
@@ -203,7 +203,7 @@ public final class WriterConnection implements AutoCloseable {
     }
 
     /** Reads what who begins to lead reads, and changes nothing. */
-    public void warmUp(ClusterState state) {
+    public void warmUp(ClusterStateSnapshot state) {
         LeadershipRow.read(session);
         eventsAfter(state);
         statement.warmUp();
@@ -217,7 +217,7 @@ public final class WriterConnection implements AutoCloseable {
     }
 
     /** The next page of what is committed beyond this state, each event with its predecessor. */
-    private List<StoreEvent> eventsAfter(ClusterState state) {
+    private List<StoreEvent> eventsAfter(ClusterStateSnapshot state) {
         Map<ResourceKey, StoredObject> latest = new HashMap<>();
         List<StoreEvent> events = new ArrayList<>();
         for (StoreEvent event : reader.after(session, state.revision())) {

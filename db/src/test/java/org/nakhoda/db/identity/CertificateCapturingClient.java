@@ -21,9 +21,9 @@ public final class CertificateCapturingClient implements X509TrustManager {
 
     public SSLContext context() throws IOException {
         try {
-            SSLContext context = SSLContext.getInstance(MasterIdentity.PROTOCOL);
+            SSLContext context = SSLContext.getInstance(MasterTlsIdentity.PROTOCOL);
             context.init(
-                    new KeyManager[] {RenewedIdentity.ofPem(pki.resolve("master.crt"), pki.resolve("master.key"))},
+                    new KeyManager[] {ReloadingKeyManager.ofPem(pki.resolve("master.crt"), pki.resolve("master.key"))},
                     new TrustManager[] {this},
                     null);
             return context;

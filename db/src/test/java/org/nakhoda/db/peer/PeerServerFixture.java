@@ -19,7 +19,7 @@ import javax.net.ssl.SSLSocket;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.config.settings.FreePorts;
 import org.nakhoda.db.TestMastersCa;
-import org.nakhoda.db.identity.MasterIdentity;
+import org.nakhoda.db.identity.MasterTlsIdentity;
 import org.nakhoda.db.membership.Member;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -86,7 +86,7 @@ final class PeerServerFixture implements AutoCloseable {
         /** Gives the work back, or does what it says. */
         @Override
         public byte[] perform(X509Certificate sender, byte[] work) throws PeerException {
-            performed.add(MasterIdentity.nameOf(sender).orElse("nobody"));
+            performed.add(MasterTlsIdentity.nameOf(sender).orElse("nobody"));
             switch (new String(work, StandardCharsets.UTF_8)) {
                 case "refuse" -> throw new PeerException("not today");
                 case "fail" -> throw new IllegalStateException("the rudder is broken");
@@ -112,7 +112,7 @@ final class PeerServerFixture implements AutoCloseable {
     }
 
     SSLContext certified(String name) throws IOException {
-        return MasterIdentity.context(authority.issue(directory.resolve(name), name, ADDRESS));
+        return MasterTlsIdentity.context(authority.issue(directory.resolve(name), name, ADDRESS));
     }
 
     /** With an hour left of a hundred days. */
@@ -123,7 +123,7 @@ final class PeerServerFixture implements AutoCloseable {
 
     /** Of the masters' authority, but for something else. */
     SSLContext certifiedAs(String commonName) throws IOException {
-        return MasterIdentity.context(authority.issueTo(directory.resolve("other"), commonName, ADDRESS));
+        return MasterTlsIdentity.context(authority.issueTo(directory.resolve("other"), commonName, ADDRESS));
     }
 
     /** Believes the masters' authority, and shows a certificate of another one that has the same name. */
@@ -132,7 +132,7 @@ final class PeerServerFixture implements AutoCloseable {
         Path forged = new TestMastersCa().issue(directory.resolve("forged"), name, ADDRESS);
         String trusted = "masters-ca.crt";
         Files.copy(real.resolve(trusted), forged.resolve(trusted), StandardCopyOption.REPLACE_EXISTING);
-        return MasterIdentity.context(forged);
+        return MasterTlsIdentity.context(forged);
     }
 
     /** Shows a certificate of the masters' authority, and believes another one. */
@@ -141,7 +141,7 @@ final class PeerServerFixture implements AutoCloseable {
         Path other = new TestMastersCa().issue(directory.resolve("another"), name, ADDRESS);
         String trusted = "masters-ca.crt";
         Files.copy(other.resolve(trusted), suspicious.resolve(trusted), StandardCopyOption.REPLACE_EXISTING);
-        return MasterIdentity.context(suspicious);
+        return MasterTlsIdentity.context(suspicious);
     }
 
     /** A connection on which anything can be said. */

@@ -157,7 +157,7 @@ class ReplicaLifecycleTest {
         String home = replicas.home(name).toString();
         return ProcessHandle.current()
                 .children()
-                .filter(Postmaster::runs)
+                .filter(PostmasterPidFile::runs)
                 .filter(child -> child.info().commandLine().orElse("").contains(home))
                 .toList();
     }

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Timeout;
 import org.nakhoda.db.Eventually;
 import org.nakhoda.db.TestMastersCa;
 import org.nakhoda.db.identity.CertificateCapturingClient;
-import org.nakhoda.db.identity.MasterIdentity;
+import org.nakhoda.db.identity.MasterTlsIdentity;
 
 @Timeout(120)
 class ReplicatedPostgresTest {
@@ -120,13 +120,13 @@ class ReplicatedPostgresTest {
         for (var purpose : List.of(Map.of("database", "postgres"), Map.of("replication", "true"))) {
             ReplicationConnection.open(
                             replicas.at("a"),
-                            MasterIdentity.context(replicas.pki("b")),
+                            MasterTlsIdentity.context(replicas.pki("b")),
                             purpose,
                             Duration.ofSeconds(10))
                     .close();
             for (Path refused : List.of(stranger, component)) {
                 assertThatThrownBy(() -> ReplicationConnection.open(
-                                replicas.at("a"), MasterIdentity.context(refused), purpose, Duration.ofSeconds(10)))
+                                replicas.at("a"), MasterTlsIdentity.context(refused), purpose, Duration.ofSeconds(10)))
                         .isInstanceOf(IOException.class);
             }
         }

@@ -131,8 +131,8 @@ public final class TestReplicas implements AutoCloseable {
         }
     }
 
-    Optional<Postmaster> running(String name) {
-        return Postmaster.of(home(name).resolve("data"));
+    Optional<PostmasterPidFile> running(String name) {
+        return PostmasterPidFile.of(home(name).resolve("data"));
     }
 
     /** Starts a primary that nobody watches, as a process that died leaves one, and returns its process. */

@@ -22,7 +22,7 @@ import org.nakhoda.apiserver.bootstrap.InternalApi;
 import org.nakhoda.apiserver.bootstrap.LoopbackClient;
 import org.nakhoda.apiserver.discovery.RemoteGroupVersion;
 import org.nakhoda.apiserver.extension.aggregation.LocalApiServices.Change;
-import org.nakhoda.db.identity.RenewedIdentity;
+import org.nakhoda.db.identity.ReloadingKeyManager;
 import org.nakhoda.db.store.ClusterStore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,7 +64,7 @@ public final class ApiServiceController implements AutoCloseable {
             ClusterStore store,
             Catalogue catalogue,
             InternalApi api,
-            RenewedIdentity identity,
+            ReloadingKeyManager identity,
             Executor executor,
             ScheduledExecutorService timer,
             BooleanSupplier leads,
@@ -233,7 +233,7 @@ public final class ApiServiceController implements AutoCloseable {
      * @return null if there are none
      * @throws IOException if they cannot be read
      */
-    public static RenewedIdentity identity(Path pki) throws IOException {
+    public static ReloadingKeyManager identity(Path pki) throws IOException {
         return ExtensionServerConnections.frontProxyIdentity(pki);
     }
 

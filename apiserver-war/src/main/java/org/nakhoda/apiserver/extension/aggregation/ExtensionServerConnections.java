@@ -43,7 +43,7 @@ import org.nakhoda.apiserver.security.authn.FrontProxyHeaders;
 import org.nakhoda.apiserver.security.authn.UserInfo;
 import org.nakhoda.client.connect.BoundedBody;
 import org.nakhoda.client.connect.HttpClients;
-import org.nakhoda.db.identity.RenewedIdentity;
+import org.nakhoda.db.identity.ReloadingKeyManager;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -59,7 +59,7 @@ final class ExtensionServerConnections {
     private static final int LONGEST_DOCUMENT = 32 << 20;
 
     private final ServiceEndpointResolver addresses;
-    private final RenewedIdentity identity;
+    private final ReloadingKeyManager identity;
     private final Executor executor;
     private final Map<String, Known> clients = new ConcurrentHashMap<>();
 
@@ -67,7 +67,7 @@ final class ExtensionServerConnections {
     private record Known(Target target, int renewals, HttpClient client, RawConnectionDialer dialer) {}
 
     /** @param identity null if this server has no certificate as a front proxy; callers are anonymous to the others then */
-    ExtensionServerConnections(ServiceEndpointResolver addresses, RenewedIdentity identity, Executor executor) {
+    ExtensionServerConnections(ServiceEndpointResolver addresses, ReloadingKeyManager identity, Executor executor) {
         this.addresses = addresses;
         this.identity = identity;
         this.executor = executor;
@@ -78,7 +78,7 @@ final class ExtensionServerConnections {
      *
      * @return null if there is nothing
      */
-    static RenewedIdentity frontProxyIdentity(Path pki) throws IOException {
+    static ReloadingKeyManager frontProxyIdentity(Path pki) throws IOException {
         Path certificate = pki.resolve("front-proxy-client.crt");
         if (!Files.exists(certificate)) {
             LOG.warn(

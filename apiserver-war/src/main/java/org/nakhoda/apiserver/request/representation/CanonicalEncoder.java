@@ -12,7 +12,7 @@ import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.status.ApiException;
-import org.nakhoda.db.store.Document;
+import org.nakhoda.db.store.EncodedDocument;
 import org.nakhoda.db.store.ObjectIndexer;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
@@ -39,7 +39,7 @@ public final class CanonicalEncoder implements ObjectIndexer {
     }
 
     /** @param type the kind in its storage version */
-    public static Document encode(ResourceType type, ObjectNode object) {
+    public static EncodedDocument encode(ResourceType type, ObjectNode object) {
         JsonNode metadata = object.path("metadata");
         ByteArrayOutputStream out = new ByteArrayOutputStream(1024);
         int revisionAt;
@@ -76,7 +76,7 @@ public final class CanonicalEncoder implements ObjectIndexer {
         }
         byte[] bytes = out.toByteArray();
         Map<String, String> fields = fields(type, object);
-        return new Document(
+        return new EncodedDocument(
                 metadata.path("uid").asString(""),
                 bytes,
                 revisionAt,

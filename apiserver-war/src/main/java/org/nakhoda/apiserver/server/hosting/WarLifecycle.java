@@ -27,8 +27,8 @@ import org.nakhoda.config.resolver.SettingsWithoutCommandLine;
 import org.nakhoda.config.scheduler.SchedulerConfiguration;
 import org.nakhoda.config.settings.InvalidSettingsException;
 import org.nakhoda.config.settings.Settings;
-import org.nakhoda.db.ClusterStores;
-import org.nakhoda.db.postgres.PooledPostgres;
+import org.nakhoda.db.ClusterStoreFactory;
+import org.nakhoda.db.postgres.DataSourcePostgres;
 import org.nakhoda.host.UserErrorException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -71,10 +71,13 @@ public final class WarLifecycle implements ComponentHost {
                 settings = aside(() -> withParts(asked));
                 return;
             }
-            Optional<PooledPostgres> pool = ClusterStores.pool(asked);
+            Optional<DataSourcePostgres> pool = ClusterStoreFactory.pool(asked);
             folder = aside(() -> prepare(asked, pool));
             // a cluster that was joined may have named another
-            begin(folder.settings(), ClusterStores.pool(folder.settings()), () -> IsolatedJersey.runtime(jersey.get()));
+            begin(
+                    folder.settings(),
+                    ClusterStoreFactory.pool(folder.settings()),
+                    () -> IsolatedJersey.runtime(jersey.get()));
         } catch (InvalidSettingsException e) {
             throw refusal(e);
         } catch (CompletionException e) {
@@ -91,15 +94,15 @@ public final class WarLifecycle implements ComponentHost {
         return asked;
     }
 
-    private static HostedDataDirectory prepare(Settings asked, Optional<PooledPostgres> pool) throws Exception {
-        Optional<String> fault = pool.flatMap(ClusterStores::fault);
+    private static HostedDataDirectory prepare(Settings asked, Optional<DataSourcePostgres> pool) throws Exception {
+        Optional<String> fault = pool.flatMap(ClusterStoreFactory::fault);
         if (fault.isPresent()) {
             throw new UserErrorException(fault.get());
         }
         return HostedDataDirectory.open(asked);
     }
 
-    private void begin(Settings agreed, Optional<PooledPostgres> pool, Supplier<JaxRsRuntime> jaxRs) {
+    private void begin(Settings agreed, Optional<DataSourcePostgres> pool, Supplier<JaxRsRuntime> jaxRs) {
         master.start(agreed, pool, jaxRs);
         settings = agreed;
     }

@@ -20,7 +20,7 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
-import org.nakhoda.db.identity.RenewedIdentity;
+import org.nakhoda.db.identity.ReloadingKeyManager;
 
 /**
  * The API server's certificate, and the CAs of the client certificates that it accepts.
@@ -36,7 +36,7 @@ public record ServerTlsContext(KeyManager keys, X509TrustManager clients) {
         TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         trust.init(KeyStore.getInstance(pki.resolve("truststore.p12").toFile(), password.toCharArray()));
         return new ServerTlsContext(
-                RenewedIdentity.ofKeyStore(pki.resolve("apiserver.p12"), password),
+                ReloadingKeyManager.ofKeyStore(pki.resolve("apiserver.p12"), password),
                 (X509TrustManager) trust.getTrustManagers()[0]);
     }
 

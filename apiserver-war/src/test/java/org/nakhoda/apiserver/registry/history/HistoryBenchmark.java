@@ -28,7 +28,7 @@ import org.nakhoda.apiserver.server.ApiServer;
 import org.nakhoda.apiserver.testing.TestClient;
 import org.nakhoda.apiserver.testing.TestDataDirectory;
 import org.nakhoda.config.settings.Settings;
-import org.nakhoda.db.store.Document;
+import org.nakhoda.db.store.EncodedDocument;
 import org.nakhoda.db.store.Write;
 import org.nakhoda.db.store.WriteOutcome;
 import tools.jackson.databind.node.ObjectNode;
@@ -160,7 +160,7 @@ final class HistoryBenchmark {
                 type.resource(),
                 object.at("/metadata/namespace").asString(),
                 object.at("/metadata/name").asString());
-        Document document = CanonicalEncoder.encode(type, object);
+        EncodedDocument document = CanonicalEncoder.encode(type, object);
         WriteOriginIndexer origins = new WriteOriginIndexer(KINDS, type, "system:node:somewhere", "benchmark");
         underWay.add(server.store()
                 .commit(server.store()

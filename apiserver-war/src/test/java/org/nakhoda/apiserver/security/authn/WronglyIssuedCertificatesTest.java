@@ -25,7 +25,7 @@ import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.console.CredentialChecks;
 import org.nakhoda.apiserver.console.session.LoginCredential;
 import org.nakhoda.apiserver.security.authn.Authenticator.Credentials;
-import org.nakhoda.db.identity.MasterIdentity;
+import org.nakhoda.db.identity.MasterTlsIdentity;
 
 /** Certificates that earlier releases could be tricked into signing authenticate nobody. */
 class WronglyIssuedCertificatesTest {
@@ -41,8 +41,8 @@ class WronglyIssuedCertificatesTest {
         assertThatThrownBy(() -> authenticate(user))
                 .isInstanceOf(ApiException.class)
                 .hasMessageContaining("more than one common name");
-        assertThat(MasterIdentity.nameOf(signed("CN=x,CN=nakhoda:master:a"))).isEmpty();
-        assertThat(MasterIdentity.nameOf(signed("CN=nakhoda:master:a"))).contains("a");
+        assertThat(MasterTlsIdentity.nameOf(signed("CN=x,CN=nakhoda:master:a"))).isEmpty();
+        assertThat(MasterTlsIdentity.nameOf(signed("CN=nakhoda:master:a"))).contains("a");
     }
 
     @Test

@@ -46,11 +46,11 @@ public final class MembershipPlan {
             long epoch,
             Set<String> voters,
             Set<String> learners,
-            Map<String, MemberReport> views,
+            Map<String, LastMemberReport> views,
             Set<String> near) {
         List<Step> steps = new ArrayList<>();
         for (Member member : roster.members().values()) {
-            MemberReport view = views.get(member.name());
+            LastMemberReport view = views.get(member.name());
             boolean heardOf = view != null && !member.name().equals(self);
             if (heardOf && (view.followedEpoch() != epoch || !view.streaming())) {
                 steps.add(new Step.Follow(member));
@@ -65,7 +65,7 @@ public final class MembershipPlan {
             MembershipState roster,
             Set<String> voters,
             Set<String> learners,
-            Map<String, MemberReport> views,
+            Map<String, LastMemberReport> views,
             Set<String> near) {
         // one difference at a time between who votes and who confirms: it is settled before another is made
         for (String name : roster.synchronous()) {
@@ -102,8 +102,8 @@ public final class MembershipPlan {
         return List.of();
     }
 
-    private static boolean upToDate(String name, Map<String, MemberReport> views, Set<String> near) {
-        MemberReport view = views.get(name);
+    private static boolean upToDate(String name, Map<String, LastMemberReport> views, Set<String> near) {
+        LastMemberReport view = views.get(name);
         return view != null && view.streaming() && view.complete() && near.contains(name);
     }
 

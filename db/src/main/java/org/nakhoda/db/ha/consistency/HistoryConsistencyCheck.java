@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.Optional;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.db.ha.replication.RoleSwitchableStore;
-import org.nakhoda.db.history.RangeHash;
+import org.nakhoda.db.history.HistoryRangeHash;
 import org.nakhoda.db.membership.Member;
 import org.nakhoda.db.peer.PeerClient;
 import org.nakhoda.db.peer.PeerRequest;
@@ -49,7 +49,7 @@ final class HistoryConsistencyCheck implements ReplicaDivergence.Round {
     private Optional<String> compare(Member other, Revision from, Revision to) throws IOException, SQLException {
         ObjectNode there = peers.ask(
                 other, PeerRequest.of("hash").with("from", from.value()).with("to", to.value()), ANSWER);
-        RangeHash here = store.hash(from, to);
+        HistoryRangeHash here = store.hash(from, to);
         ReplicaDivergence.requireComparable(
                 here.rewrites(), there.path("rewrites").asLong(0));
         boolean same = here.events() == there.path("events").asLong()

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Optional;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.db.ha.replication.RoleSwitchableStore;
-import org.nakhoda.db.history.ObjectRange;
-import org.nakhoda.db.history.ObjectRange.Bounds;
-import org.nakhoda.db.history.ObjectRange.Row;
+import org.nakhoda.db.history.ObjectRangeDigest;
+import org.nakhoda.db.history.ObjectRangeDigest.Bounds;
+import org.nakhoda.db.history.ObjectRangeDigest.Row;
 import org.nakhoda.db.membership.Member;
 import org.nakhoda.db.peer.PeerClient;
 import org.nakhoda.db.peer.PeerRequest;
@@ -33,7 +33,7 @@ final class ObjectConsistencyCheck implements ReplicaDivergence.Round {
     @Override
     public Optional<ReplicaDivergence> next(Member leader) throws IOException, SQLException {
         Bounds asked = new Bounds(checked, Optional.empty(), RANGE);
-        ObjectRange there = ask(leader, asked);
+        ObjectRangeDigest there = ask(leader, asked);
         List<Row> rows = there.rows();
         Optional<ResourceKey> through = rows.size() < RANGE
                 ? Optional.empty()
@@ -46,14 +46,15 @@ final class ObjectConsistencyCheck implements ReplicaDivergence.Round {
         return difference;
     }
 
-    private ObjectRange ask(Member member, Bounds bounds) throws IOException {
+    private ObjectRangeDigest ask(Member member, Bounds bounds) throws IOException {
         PeerRequest question = PeerRequest.of("objects");
         ObjectRangeJson.write(bounds, question.about());
         return ObjectRangeJson.read(peers.ask(member, question, ANSWER));
     }
 
-    private Optional<String> compare(Member other, ObjectRange there, Bounds bounds) throws IOException, SQLException {
-        ObjectRange here = store.objects(bounds, Optional.of(there.asOf()));
+    private Optional<String> compare(Member other, ObjectRangeDigest there, Bounds bounds)
+            throws IOException, SQLException {
+        ObjectRangeDigest here = store.objects(bounds, Optional.of(there.asOf()));
         ReplicaDivergence.requireComparable(here.rewrites(), there.rewrites());
         return here.differsFrom(there).map(what -> "the current objects differ from " + other.name() + "'s: " + what);
     }

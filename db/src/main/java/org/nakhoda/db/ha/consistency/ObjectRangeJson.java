@@ -9,7 +9,7 @@ import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.meta.Revision;
-import org.nakhoda.db.history.ObjectRange;
+import org.nakhoda.db.history.ObjectRangeDigest;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -18,41 +18,41 @@ import tools.jackson.databind.node.ObjectNode;
 public final class ObjectRangeJson {
     private ObjectRangeJson() {}
 
-    public static void write(ObjectRange.Bounds bounds, ObjectNode about) {
+    public static void write(ObjectRangeDigest.Bounds bounds, ObjectNode about) {
         about.put("max", bounds.max());
         bounds.after().ifPresent(key -> write(key, about.putArray("after")));
         bounds.through().ifPresent(key -> write(key, about.putArray("through")));
     }
 
-    public static ObjectRange.Bounds bounds(ObjectNode about) {
-        return new ObjectRange.Bounds(
+    public static ObjectRangeDigest.Bounds bounds(ObjectNode about) {
+        return new ObjectRangeDigest.Bounds(
                 key(about.path("after")),
                 key(about.path("through")),
                 about.path("max").asInt(0));
     }
 
-    public static ObjectNode write(ObjectRange range) {
+    public static ObjectNode write(ObjectRangeDigest range) {
         ObjectNode answer = Json.object().put("asOf", range.asOf().value()).put("rewrites", range.rewrites());
         ArrayNode rows = answer.putArray("rows");
-        for (ObjectRange.Row row : range.rows()) {
+        for (ObjectRangeDigest.Row row : range.rows()) {
             write(row.key(), rows.addArray()).add(row.revision().value()).add(row.sha256());
         }
         return answer;
     }
 
     /** @throws IOException if it is no such answer: nothing must be taken for a difference by mistake */
-    public static ObjectRange read(ObjectNode answer) throws IOException {
+    public static ObjectRangeDigest read(ObjectNode answer) throws IOException {
         if (!answer.path("asOf").isNumber() || !answer.path("rows").isArray()) {
             throw new IOException("invalid object range: " + answer.propertyNames());
         }
-        List<ObjectRange.Row> rows = new ArrayList<>();
+        List<ObjectRangeDigest.Row> rows = new ArrayList<>();
         for (JsonNode row : answer.path("rows")) {
-            rows.add(new ObjectRange.Row(
+            rows.add(new ObjectRangeDigest.Row(
                     key(row).orElseThrow(() -> new IOException("invalid row in an object range: " + row)),
                     new Revision(row.path(4).asLong()),
                     row.path(5).asString("")));
         }
-        return new ObjectRange(
+        return new ObjectRangeDigest(
                 new Revision(answer.path("asOf").asLong()),
                 rows,
                 Set.of(),

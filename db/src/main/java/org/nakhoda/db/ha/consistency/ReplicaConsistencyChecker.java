@@ -10,9 +10,9 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.nakhoda.db.ha.consensus.MembershipState;
+import org.nakhoda.db.ha.replication.LocalReplicaController;
 import org.nakhoda.db.ha.replication.RoleSwitchableStore;
-import org.nakhoda.db.ha.replication.StandbyManager;
-import org.nakhoda.db.history.CorruptionErrors;
+import org.nakhoda.db.history.CorruptionErrorClassifier;
 import org.nakhoda.db.membership.MasterAdministration.Happening;
 import org.nakhoda.db.membership.Member;
 import org.nakhoda.db.peer.PeerClient;
@@ -34,7 +34,7 @@ public final class ReplicaConsistencyChecker {
     private static final Duration ANSWER = Duration.ofSeconds(1);
 
     private final String self;
-    private final StandbyManager keeper;
+    private final LocalReplicaController keeper;
     private final PeerClient peers;
     private final Supplier<MembershipState> roster;
     private final Consumer<Happening> observer;
@@ -45,7 +45,7 @@ public final class ReplicaConsistencyChecker {
     public ReplicaConsistencyChecker(
             String self,
             RoleSwitchableStore store,
-            StandbyManager keeper,
+            LocalReplicaController keeper,
             PeerClient peers,
             Supplier<MembershipState> roster,
             Consumer<Happening> observer) {
@@ -79,7 +79,7 @@ public final class ReplicaConsistencyChecker {
                 settle(still.get(), leader);
             }
         } catch (IOException | SQLException | RuntimeException e) {
-            CorruptionErrors.in(e)
+            CorruptionErrorClassifier.in(e)
                     .ifPresentOrElse(
                             what -> distrust("the database is corrupt: " + what, leader),
                             () -> LOG.debug("Failed to check the database replica for consistency", e));
@@ -92,7 +92,7 @@ public final class ReplicaConsistencyChecker {
         try {
             return round.next(leader);
         } catch (SQLException | RuntimeException e) {
-            if (CorruptionErrors.in(e).isEmpty()) {
+            if (CorruptionErrorClassifier.in(e).isEmpty()) {
                 throw e;
             }
             LOG.warn("Database appears to be corrupt, reading it again", e);

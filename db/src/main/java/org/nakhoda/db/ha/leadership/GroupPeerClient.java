@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.nakhoda.db.ha.consensus.MembershipState;
+import org.nakhoda.db.ha.replication.DatabaseReplica;
 import org.nakhoda.db.ha.replication.FollowPrimaryCommand;
-import org.nakhoda.db.ha.replication.Replica;
 import org.nakhoda.db.membership.Member;
 import org.nakhoda.db.peer.PeerClient;
 import org.nakhoda.db.peer.PeerException;
@@ -33,17 +33,17 @@ public final class GroupPeerClient {
      *
      * @return completes with where it is, empty if its copy is not complete; exceptionally if it did not promise
      */
-    CompletableFuture<Optional<Replica.Position>> fence(Member member, long term) {
+    CompletableFuture<Optional<DatabaseReplica.Position>> fence(Member member, long term) {
         return CompletableFuture.supplyAsync(() -> fenced(member, term), executor);
     }
 
-    private Optional<Replica.Position> fenced(Member member, long term) {
+    private Optional<DatabaseReplica.Position> fenced(Member member, long term) {
         try {
             ObjectNode answer = peers.ask(member, PeerRequest.of("fence").with("term", term), FENCING);
             if (!answer.path("counts").asBoolean(false)) {
                 return Optional.empty();
             }
-            return Optional.of(new Replica.Position(
+            return Optional.of(new DatabaseReplica.Position(
                     false, answer.path("epoch").asLong(), answer.path("end").asLong()));
         } catch (IOException e) {
             throw new IllegalStateException(e.getMessage(), e);

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.function.Supplier;
 import org.nakhoda.db.ha.consensus.Consensus;
 import org.nakhoda.db.ha.consensus.ConsensusException;
-import org.nakhoda.db.ha.replication.Replica;
+import org.nakhoda.db.ha.replication.DatabaseReplica;
 import org.nakhoda.db.membership.MastersException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,10 +16,10 @@ public final class LeadershipTransfer {
     private static final Duration LIMIT = Duration.ofSeconds(3);
 
     private final Supplier<Consensus> consensus;
-    private final Replica replica;
+    private final DatabaseReplica replica;
     private volatile boolean underWay;
 
-    public LeadershipTransfer(Supplier<Consensus> consensus, Replica replica) {
+    public LeadershipTransfer(Supplier<Consensus> consensus, DatabaseReplica replica) {
         this.consensus = consensus;
         this.replica = replica;
     }

@@ -27,7 +27,7 @@ public final class LinearizableReads {
 
     private final RoleSwitchableStore store;
     private final PeerClient peers;
-    private final Supplier<Optional<LeaderTerm>> tenure;
+    private final Supplier<Optional<LeaderTermLoop>> tenure;
     private final Supplier<Optional<Member>> leader;
     private final RequestCoalescer<Long> revisions;
 
@@ -38,7 +38,7 @@ public final class LinearizableReads {
     public LinearizableReads(
             RoleSwitchableStore store,
             PeerClient peers,
-            Supplier<Optional<LeaderTerm>> tenure,
+            Supplier<Optional<LeaderTermLoop>> tenure,
             Supplier<Optional<Member>> leader,
             Executor executor) {
         this.store = store;
@@ -70,14 +70,14 @@ public final class LinearizableReads {
 
     /** See {@link org.nakhoda.db.store.ClusterStore#isCurrent}. */
     public boolean isCurrent() {
-        Optional<LeaderTerm> leading = tenure.get();
+        Optional<LeaderTermLoop> leading = tenure.get();
         return leading.isPresent()
                 && leading.get().lease().holds()
                 && tenure.get().equals(leading);
     }
 
     private boolean current(long deadline) throws InterruptedException {
-        Optional<LeaderTerm> leading = tenure.get();
+        Optional<LeaderTermLoop> leading = tenure.get();
         if (leading.isPresent()) {
             // still leading after it is certain that it led then: what memory holds was all there was
             return leading.get().lease().require() && tenure.get().equals(leading);

@@ -12,7 +12,7 @@ import org.nakhoda.api.meta.Revision;
 import org.nakhoda.api.retry.Backoff;
 import org.nakhoda.api.retry.RetrySchedule;
 import org.nakhoda.db.membership.Member;
-import org.nakhoda.db.memory.ClusterState;
+import org.nakhoda.db.memory.ClusterStateSnapshot;
 import org.nakhoda.db.peer.ChangeStreamInput;
 import org.nakhoda.db.peer.ChangeStreamInput.Part;
 import org.nakhoda.db.peer.PeerClient;
@@ -200,7 +200,7 @@ public final class ChangeStreamReceiver {
                     ObjectNode content = mark.content();
                     switch (content.path("mark").asString("")) {
                         case "begin" -> {
-                            store.keys().learn(KeyUseJson.read(content));
+                            store.keys().learn(EncryptionKeyUsageJson.read(content));
                             currentAt = content.path("revision").asLong();
                             connected = Optional.of(member);
                             LOG.info(
@@ -229,7 +229,7 @@ public final class ChangeStreamReceiver {
     private static void replace(WatchCache feed, ObjectNode mark, List<StoredObject> objects) {
         Revision revision = new Revision(mark.path("revision").asLong());
         feed.reset(
-                ClusterState.of(revision, objects),
+                ClusterStateSnapshot.of(revision, objects),
                 new Revision(mark.path("compactedTo").asLong(0)));
         LOG.info("Loaded a snapshot of {} objects at revision {} from the leader", objects.size(), revision);
     }

@@ -8,7 +8,7 @@ import java.util.function.BooleanSupplier;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.Revision;
-import org.nakhoda.db.memory.ClusterState;
+import org.nakhoda.db.memory.ClusterStateSnapshot;
 import org.nakhoda.db.peer.ChangeStreamOutput;
 import org.nakhoda.db.peer.PeerException;
 import org.nakhoda.db.store.EncryptionKeyUsage;
@@ -42,7 +42,7 @@ public final class ChangeStreamSender {
      */
     public void send(Revision after, boolean diverged, EncryptionKeyUsage keys)
             throws IOException, InterruptedException {
-        out.mark(KeyUseJson.add(keys, mark("begin", feed.state().revision())));
+        out.mark(EncryptionKeyUsageJson.add(keys, mark("begin", feed.state().revision())));
         Revision sent = diverged ? sendState() : after;
         Revision compactedTo = Revision.NONE;
         while (leads.getAsBoolean()) {
@@ -65,7 +65,7 @@ public final class ChangeStreamSender {
     }
 
     private Revision sendState() throws IOException {
-        ClusterState state = feed.state();
+        ClusterStateSnapshot state = feed.state();
         out.mark(mark("state", state.revision()));
         for (GroupResource resource : state.sizes().keySet()) {
             List<StoredObject> objects = state.list(resource, "");

@@ -19,7 +19,7 @@ import org.nakhoda.db.postgres.ReplicationException;
 import org.nakhoda.db.postgres.ReplicationSource;
 
 /** The embedded PostgreSQL as the group's replica. */
-public final class PostgresReplica implements Replica {
+public final class PostgresReplica implements DatabaseReplica {
     private static final Set<String> RECEIVING = Set.of("streaming", "catchup");
     private static final Duration REPLAYING = Duration.ofSeconds(20);
 

@@ -4,9 +4,9 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
 import org.nakhoda.api.meta.Revision;
-import org.nakhoda.db.encryption.MasterKeys;
-import org.nakhoda.db.history.ObjectRange;
-import org.nakhoda.db.history.RangeHash;
+import org.nakhoda.db.encryption.MasterEncryptionKeys;
+import org.nakhoda.db.history.HistoryRangeHash;
+import org.nakhoda.db.history.ObjectRangeDigest;
 import org.nakhoda.db.store.ObjectIndexer;
 import org.nakhoda.db.watch.WatchCache;
 
@@ -17,7 +17,7 @@ public interface RoleSwitchableStore {
 
     ObjectIndexer indexer();
 
-    MasterKeys keys();
+    MasterEncryptionKeys keys();
 
     /**
      * Begins the epoch in the database, brings memory up to what is committed, and takes writes.
@@ -46,14 +46,14 @@ public interface RoleSwitchableStore {
     void warmUp() throws SQLException;
 
     /** Of the history in the database; waits, for some seconds at most, until it is there. */
-    RangeHash hash(Revision from, Revision to) throws SQLException;
+    HistoryRangeHash hash(Revision from, Revision to) throws SQLException;
 
     /**
      * Of the current objects in the database.
      *
      * @param since is waited for, for some seconds at most
      */
-    ObjectRange objects(ObjectRange.Bounds bounds, Optional<Revision> since) throws SQLException;
+    ObjectRangeDigest objects(ObjectRangeDigest.Bounds bounds, Optional<Revision> since) throws SQLException;
 
     /** How long to pause between two looks whether the database is the leader's. */
     Duration comparing();

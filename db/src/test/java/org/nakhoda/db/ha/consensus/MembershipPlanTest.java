@@ -30,7 +30,7 @@ class MembershipPlanTest {
     @Test
     void aMemberThatFollowsAnEarlierEpochIsPointedToThisOne() {
         Cluster cluster = new Cluster("a", "b").voting("a", "b").confirming("a", "b");
-        cluster.views.put("b", new MemberReport(EPOCH - 1, true, true, 0, Optional.empty(), 0));
+        cluster.views.put("b", new LastMemberReport(EPOCH - 1, true, true, 0, Optional.empty(), 0));
 
         assertThat(cluster.plan()).containsExactly(new Step.Follow(member("b")));
     }
@@ -55,7 +55,7 @@ class MembershipPlanTest {
         assertThat(cluster.plan()).isEmpty();
 
         cluster.near.add("b");
-        cluster.views.put("b", new MemberReport(EPOCH, true, false, 0, Optional.empty(), 0));
+        cluster.views.put("b", new LastMemberReport(EPOCH, true, false, 0, Optional.empty(), 0));
         assertThat(cluster.plan()).isEmpty();
     }
 
@@ -108,7 +108,7 @@ class MembershipPlanTest {
         final SortedMap<String, Member> members = new TreeMap<>();
         final Set<String> voters = new TreeSet<>();
         final Set<String> learners = new TreeSet<>();
-        final Map<String, MemberReport> views = new HashMap<>();
+        final Map<String, LastMemberReport> views = new HashMap<>();
         final Set<String> near = new TreeSet<>();
         SortedSet<String> confirming = new TreeSet<>();
 
@@ -121,7 +121,7 @@ class MembershipPlanTest {
         void enter(String name) {
             members.put(name, member(name));
             near.add(name);
-            views.put(name, new MemberReport(EPOCH, true, true, 0, Optional.empty(), 0));
+            views.put(name, new LastMemberReport(EPOCH, true, true, 0, Optional.empty(), 0));
         }
 
         Cluster voting(String... names) {

@@ -9,7 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.config.settings.FreePorts;
-import org.nakhoda.db.identity.MasterIdentity;
+import org.nakhoda.db.identity.MasterTlsIdentity;
 import org.nakhoda.db.membership.Member;
 import org.nakhoda.db.peer.ChangeStreamOutput;
 import org.nakhoda.db.peer.PeerException;
@@ -29,7 +29,7 @@ final class ScriptedMaster implements AutoCloseable {
     ScriptedMaster(String name, String address, int databasePort, Path pki) throws IOException {
         int port = FreePorts.on(address);
         member = new Member(name, address, 1, port, 2, databasePort);
-        server = new PeerServer(MasterIdentity.context(pki), address, port, new Script());
+        server = new PeerServer(MasterTlsIdentity.context(pki), address, port, new Script());
     }
 
     Member member() {

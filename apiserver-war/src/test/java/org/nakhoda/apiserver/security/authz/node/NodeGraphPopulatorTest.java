@@ -8,7 +8,7 @@ import org.nakhoda.api.json.Json;
 import org.nakhoda.api.json.Yaml;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.apiserver.memory.OverrunStore;
-import org.nakhoda.db.store.Document;
+import org.nakhoda.db.store.EncodedDocument;
 import org.nakhoda.db.store.Write;
 
 class NodeGraphPopulatorTest {
@@ -35,7 +35,8 @@ class NodeGraphPopulatorTest {
         byte[] pod = Json.bytes(Yaml.parse(
                 "{metadata: {resourceVersion: ''}, spec: {nodeName: '" + node + "', imagePullSecrets: [{name: s}]}}"));
         int revisionAt = "{'metadata':{'resourceVersion':'".length();
-        store.commit(new Write.Create(POD, new Document(uid, pod, revisionAt, Map.of(), Map.of("spec.nodeName", node))))
+        store.commit(new Write.Create(
+                        POD, new EncodedDocument(uid, pod, revisionAt, Map.of(), Map.of("spec.nodeName", node))))
                 .join();
     }
 }

@@ -52,7 +52,7 @@ import org.nakhoda.scheduler.plugin.ClaimBindingChoice;
 import org.nakhoda.scheduler.plugin.DynamicResources;
 import org.nakhoda.scheduler.profile.PluginContext;
 import org.nakhoda.scheduler.profile.Profiles;
-import org.nakhoda.scheduler.queue.QueuePlacement;
+import org.nakhoda.scheduler.queue.RequeuePosition;
 import org.nakhoda.scheduler.snapshot.PodInfo;
 import tools.jackson.databind.JsonNode;
 
@@ -360,7 +360,7 @@ public final class SchedulerTestHarness
             PodInfo pod,
             SchedulingDecision.Unschedulable decision,
             Optional<String> nominated,
-            QueuePlacement standing,
+            RequeuePosition standing,
             Set<ClusterEvent.Kind> wakesOn) {
         decisions.put(pod.name(), decision);
         messages.put(pod.name(), decision.message());

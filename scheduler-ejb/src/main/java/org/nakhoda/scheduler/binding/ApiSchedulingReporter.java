@@ -19,7 +19,7 @@ import org.nakhoda.scheduler.cycle.SchedulingReporter;
 import org.nakhoda.scheduler.explain.SchedulingExplanation;
 import org.nakhoda.scheduler.framework.ClusterEvent;
 import org.nakhoda.scheduler.framework.SchedulingDecision;
-import org.nakhoda.scheduler.queue.QueuePlacement;
+import org.nakhoda.scheduler.queue.RequeuePosition;
 import org.nakhoda.scheduler.snapshot.PodInfo;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -80,7 +80,7 @@ public final class ApiSchedulingReporter implements SchedulingReporter {
             PodInfo pod,
             SchedulingDecision.Unschedulable decision,
             Optional<String> nominated,
-            QueuePlacement standing,
+            RequeuePosition standing,
             Set<ClusterEvent.Kind> wakesOn) {
         String message = decision.message();
         events.apply(pod).record(reference(pod), EventRecorder.Type.WARNING, "FailedScheduling", message);

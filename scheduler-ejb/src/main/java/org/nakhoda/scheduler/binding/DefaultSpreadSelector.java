@@ -14,7 +14,7 @@ import org.nakhoda.client.informer.Lister;
 import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.scheduler.snapshot.PodInfo;
-import org.nakhoda.scheduler.snapshot.PodSelection;
+import org.nakhoda.scheduler.snapshot.PodSelector;
 
 /** Selects the pods that a pod belongs with: those of all its services and of its controller. Everything if it has neither. */
 public final class DefaultSpreadSelector implements Function<PodInfo, LabelSelector> {
@@ -42,7 +42,7 @@ public final class DefaultSpreadSelector implements Function<PodInfo, LabelSelec
                 .flatMap(owner -> selector(
                         owner.getApiVersion() + " " + owner.getKind(),
                         new ObjectName(pod.namespace(), owner.getName())))
-                .map(ofOwner -> PodSelection.both(ofServices, ofOwner))
+                .map(ofOwner -> PodSelector.both(ofServices, ofOwner))
                 .orElse(ofServices);
     }
 
@@ -55,11 +55,11 @@ public final class DefaultSpreadSelector implements Function<PodInfo, LabelSelec
             case "apps/v1 ReplicaSet" ->
                 replicaSets
                         .get(name)
-                        .map(owner -> PodSelection.selector(owner.getSpec().getSelector()));
+                        .map(owner -> PodSelector.selector(owner.getSpec().getSelector()));
             case "apps/v1 StatefulSet" ->
                 statefulSets
                         .get(name)
-                        .map(owner -> PodSelection.selector(owner.getSpec().getSelector()));
+                        .map(owner -> PodSelector.selector(owner.getSpec().getSelector()));
             default -> Optional.empty();
         };
     }

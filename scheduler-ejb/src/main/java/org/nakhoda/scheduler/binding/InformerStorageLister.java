@@ -19,7 +19,7 @@ import org.nakhoda.client.informer.InformerEvent;
 import org.nakhoda.client.informer.Informers;
 import org.nakhoda.client.informer.Lister;
 import org.nakhoda.client.queue.ObjectName;
-import org.nakhoda.scheduler.plugin.CsiVolume;
+import org.nakhoda.scheduler.plugin.CsiVolumeLimitKey;
 import org.nakhoda.scheduler.plugin.StorageLister;
 
 /** Persistent storage as the informers' caches show it. */
@@ -41,7 +41,7 @@ public final class InformerStorageLister implements StorageLister {
     private final Map<String, Map<String, String>> attached = new ConcurrentHashMap<>();
 
     private final Map<ObjectName, String> volumeNames = new ConcurrentHashMap<>();
-    private final Map<String, Optional<CsiVolume>> csiVolumes = new ConcurrentHashMap<>();
+    private final Map<String, Optional<CsiVolumeLimitKey>> csiVolumes = new ConcurrentHashMap<>();
 
     /** Before the informers start. */
     public InformerStorageLister(Informers informers) {
@@ -59,9 +59,10 @@ public final class InformerStorageLister implements StorageLister {
                         .orElse(null)));
         informers
                 .of(PersistentVolume.class)
-                .onChange(change -> csiVolumes.compute(
-                        change.latest().getMetadata().getName(),
-                        (name, before) -> change.after().map(CsiVolume::of).orElse(null)));
+                .onChange(change ->
+                        csiVolumes.compute(change.latest().getMetadata().getName(), (name, before) -> change.after()
+                                .map(CsiVolumeLimitKey::of)
+                                .orElse(null)));
         informers
                 .of(CSINode.class)
                 .onChange(change ->
@@ -135,12 +136,12 @@ public final class InformerStorageLister implements StorageLister {
     }
 
     @Override
-    public Optional<CsiVolume> csiVolume(String name) {
+    public Optional<CsiVolumeLimitKey> csiVolume(String name) {
         return csiVolumes.getOrDefault(name, Optional.empty());
     }
 
     @Override
-    public Optional<CsiVolume> csiVolume(ObjectName claim) {
+    public Optional<CsiVolumeLimitKey> csiVolume(ObjectName claim) {
         return Optional.ofNullable(volumeNames.get(claim))
                 .map(csiVolumes::get)
                 .orElseGet(() -> StorageLister.super.csiVolume(claim));

@@ -13,7 +13,7 @@ import org.nakhoda.scheduler.framework.SchedulingDecision;
 import org.nakhoda.scheduler.profile.PluginContext;
 import org.nakhoda.scheduler.profile.Profile;
 import org.nakhoda.scheduler.profile.Profiles;
-import org.nakhoda.scheduler.queue.QueuePlacement;
+import org.nakhoda.scheduler.queue.RequeuePosition;
 import org.nakhoda.scheduler.queue.SchedulingQueue;
 import org.nakhoda.scheduler.snapshot.PodInfo;
 import org.nakhoda.scheduler.snapshot.SchedulerCache;
@@ -121,7 +121,7 @@ public final class Scheduler {
                         node -> !(decision.wayOut() instanceof PostFilterResult.None none) || none.keepsNomination());
         // before the queue is asked whether the pod is still there, as for a binding
         nominated.ifPresentOrElse(node -> cache.nominate(pod, node), () -> cache.withdraw(pod.uid()));
-        Optional<QueuePlacement> standing = queue.rejected(pod, plugins);
+        Optional<RequeuePosition> standing = queue.rejected(pod, plugins);
         if (standing.isEmpty()) {
             cache.withdraw(pod.uid());
             return;

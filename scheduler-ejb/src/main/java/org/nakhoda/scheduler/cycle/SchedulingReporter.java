@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.nakhoda.scheduler.framework.ClusterEvent;
 import org.nakhoda.scheduler.framework.SchedulingDecision;
-import org.nakhoda.scheduler.queue.QueuePlacement;
+import org.nakhoda.scheduler.queue.RequeuePosition;
 import org.nakhoda.scheduler.snapshot.PodInfo;
 
 /** Tells the cluster what became of a pod. Returns at once. */
@@ -19,7 +19,7 @@ public interface SchedulingReporter {
             PodInfo pod,
             SchedulingDecision.Unschedulable decision,
             Optional<String> nominated,
-            QueuePlacement standing,
+            RequeuePosition standing,
             Set<ClusterEvent.Kind> wakesOn);
 
     /** The attempt or the binding went wrong. */

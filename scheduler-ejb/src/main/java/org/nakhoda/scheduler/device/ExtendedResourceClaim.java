@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.UUID;
-import org.nakhoda.scheduler.snapshot.ExtendedRequest;
+import org.nakhoda.scheduler.snapshot.ExtendedResourceRequest;
 import org.nakhoda.scheduler.snapshot.PodInfo;
 
 /**
@@ -34,7 +34,7 @@ public record ExtendedResourceClaim(ResourceClaim claim, PodExtendedResourceClai
         List<DeviceRequest> requests = new ArrayList<>();
         List<ContainerExtendedResourceRequest> uses = new ArrayList<>();
         classes.forEach((resource, deviceClass) -> {
-            List<ExtendedRequest> asked = pod.wishes().extended().stream()
+            List<ExtendedResourceRequest> asked = pod.wishes().extended().stream()
                     .filter(one -> one.resource().equals(resource))
                     .toList();
             share(asked, uses).forEach((name, count) -> requests.add(request(name, deviceClass, count)));
@@ -68,13 +68,14 @@ public record ExtendedResourceClaim(ResourceClaim claim, PodExtendedResourceClai
      * @param asked of one resource
      * @return how many devices each request is for
      */
-    private static Map<String, Long> share(List<ExtendedRequest> asked, List<ContainerExtendedResourceRequest> uses) {
+    private static Map<String, Long> share(
+            List<ExtendedResourceRequest> asked, List<ContainerExtendedResourceRequest> uses) {
         Map<String, Long> counts = new LinkedHashMap<>();
         String common = null;
         for (int index = 0; index < asked.size(); index++) {
-            ExtendedRequest one = asked.get(index);
+            ExtendedResourceRequest one = asked.get(index);
             long lacking = one.count();
-            for (ExtendedRequest later : asked.subList(index + 1, asked.size())) {
+            for (ExtendedResourceRequest later : asked.subList(index + 1, asked.size())) {
                 if (one.brief() && !later.brief() && lacking > 0) {
                     uses.add(new ContainerExtendedResourceRequest(one.container(), later.name(), one.resource()));
                     lacking -= later.count();

@@ -18,7 +18,7 @@ import org.nakhoda.client.component.ComponentHost;
 import org.nakhoda.client.component.ControlPlaneComponentType;
 import org.nakhoda.client.component.EjbComponentBridge;
 import org.nakhoda.config.scheduler.SchedulerConfiguration;
-import org.nakhoda.scheduler.run.SchedulerLoop;
+import org.nakhoda.scheduler.run.LeaderElectedScheduler;
 
 /**
  * The schedule of the scheduler's periodic work. New pods and cluster changes never wait for these timers: informers wake the
@@ -35,7 +35,7 @@ public class SchedulerBean {
     @Resource
     private ManagedThreadFactory threads;
 
-    private EjbComponentBridge<SchedulerLoop> lifecycle;
+    private EjbComponentBridge<LeaderElectedScheduler> lifecycle;
 
     /** Every second: starts the scheduler if this process has become the leader, and stops it if it no longer is. */
     @Schedule(hour = "*", minute = "*", second = "*", persistent = false)
@@ -46,13 +46,13 @@ public class SchedulerBean {
     /** Every second: retries the pods that have been unschedulable for five minutes without a change that might help them. */
     @Schedule(hour = "*", minute = "*", second = "*", persistent = false)
     void retryUnschedulablePods() {
-        lifecycle.submit(SchedulerLoop::retryUnschedulablePods);
+        lifecycle.submit(LeaderElectedScheduler::retryUnschedulablePods);
     }
 
     /** Every second: deletes expired WhatIf objects, and retries those whose result could not be written. */
     @Schedule(hour = "*", minute = "*", second = "*", persistent = false)
     void sweepWhatIfs() {
-        lifecycle.submit(SchedulerLoop::sweepWhatIfs);
+        lifecycle.submit(LeaderElectedScheduler::sweepWhatIfs);
     }
 
     @PostConstruct
@@ -60,7 +60,8 @@ public class SchedulerBean {
         start(host, threads);
     }
 
-    EjbComponentBridge<SchedulerLoop> start(Instance<ComponentHost> hosts, ManagedThreadFactory threadFactory) {
+    EjbComponentBridge<LeaderElectedScheduler> start(
+            Instance<ComponentHost> hosts, ManagedThreadFactory threadFactory) {
         lifecycle = new EjbComponentBridge<>(
                 ControlPlaneComponentType.SCHEDULER, hosts.stream().findFirst(), threadFactory, SchedulerBean::create);
         return lifecycle;
@@ -71,11 +72,11 @@ public class SchedulerBean {
         lifecycle.close();
     }
 
-    private static Optional<SchedulerLoop> create(ComponentContext context) {
+    private static Optional<LeaderElectedScheduler> create(ComponentContext context) {
         if (context.embeddedComponentsDisabled()) {
             return Optional.empty();
         }
-        return Optional.of(new SchedulerLoop(
+        return Optional.of(new LeaderElectedScheduler(
                 context.settings().map(SchedulerConfiguration::of).orElse(SchedulerConfiguration.DEFAULT),
                 context.controlPlane(),
                 context.executor(),

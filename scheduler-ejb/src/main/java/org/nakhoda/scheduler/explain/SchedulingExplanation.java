@@ -15,7 +15,7 @@ import org.nakhoda.scheduler.framework.ClusterEvent;
 import org.nakhoda.scheduler.framework.PostFilterResult;
 import org.nakhoda.scheduler.framework.SchedulingDecision;
 import org.nakhoda.scheduler.framework.SchedulingDecision.Rejection;
-import org.nakhoda.scheduler.queue.QueuePlacement;
+import org.nakhoda.scheduler.queue.RequeuePosition;
 import org.nakhoda.scheduler.snapshot.PodInfo;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -77,7 +77,7 @@ public final class SchedulingExplanation {
         return this;
     }
 
-    public SchedulingExplanation queue(QueuePlacement standing, Set<ClusterEvent.Kind> wakesOn) {
+    public SchedulingExplanation queue(RequeuePosition standing, Set<ClusterEvent.Kind> wakesOn) {
         ObjectNode queue = decision.putObject("queue")
                 .put("attempts", standing.attempts())
                 .put("ready", standing.ready())

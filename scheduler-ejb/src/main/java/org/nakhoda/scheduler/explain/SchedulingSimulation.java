@@ -57,7 +57,7 @@ public final class SchedulingSimulation {
         NodeInfo node = node(name);
         cluster.setNode(node.facts().cordoned());
         node.pods().forEach(pod -> whole.apply(pod)
-                .filter(found -> !ReplacementPods.belongsToNode(found))
+                .filter(found -> !SimulatedReplacementPods.belongsToNode(found))
                 .ifPresent(found -> evict(pod, name, "")));
     }
 
@@ -82,9 +82,9 @@ public final class SchedulingSimulation {
         cluster.setNode(added);
         like.pods().stream()
                 .flatMap(pod -> whole.apply(pod).stream())
-                .filter(ReplacementPods::belongsToNode)
+                .filter(SimulatedReplacementPods::belongsToNode)
                 .forEach(daemon -> cluster.assume(
-                        PodInfo.of(ReplacementPods.like(
+                        PodInfo.of(SimulatedReplacementPods.like(
                                 daemon, daemon.getMetadata().getName() + "-new")),
                         added.name()));
     }
@@ -165,11 +165,11 @@ public final class SchedulingSimulation {
         if (pod.life() != PodInfo.LifecycleState.LIVING) {
             return;
         }
-        Optional<Pod> renewed = whole.apply(pod).filter(ReplacementPods::isMadeAnew);
+        Optional<Pod> renewed = whole.apply(pod).filter(SimulatedReplacementPods::isMadeAnew);
         if (renewed.isEmpty() || !why.isEmpty()) {
             tell(Outcome.EVICTED, pod, node, "", why.isEmpty() ? "no controller would recreate it" : why);
         }
-        renewed.ifPresent(found -> apply(ReplacementPods.like(found, pod.name()), node));
+        renewed.ifPresent(found -> apply(SimulatedReplacementPods.like(found, pod.name()), node));
     }
 
     private void apply(Pod pod, String from) {

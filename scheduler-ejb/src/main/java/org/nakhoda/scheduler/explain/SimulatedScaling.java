@@ -55,7 +55,7 @@ final class SimulatedScaling {
                 .map(claim -> JsonTreeAccessors.text(claim, "metadata", "name"))
                 .toList();
         for (int number = newestFirst.size(); number < replicas; number++) {
-            Pod more = ReplacementPods.like(model, name + "-(" + (number + 1) + ")");
+            Pod more = SimulatedReplacementPods.like(model, name + "-(" + (number + 1) + ")");
             more.getSpec().getVolumes().removeIf(volume -> ownClaims.contains(volume.getName()));
             simulation.add(more);
         }

@@ -25,7 +25,7 @@ import org.nakhoda.scheduler.framework.SchedulingDecision.Rejection;
 import org.nakhoda.scheduler.framework.SchedulingDecision.Unschedulable;
 import org.nakhoda.scheduler.snapshot.NodeInfo;
 import org.nakhoda.scheduler.snapshot.PodInfo;
-import org.nakhoda.scheduler.snapshot.PodSelection;
+import org.nakhoda.scheduler.snapshot.PodSelector;
 
 /** Finds the node where pods of lower priority make room at the least harm. Budgets are kept where that can be done. */
 public final class DefaultPreemption implements PostFilterPlugin {
@@ -170,7 +170,7 @@ public final class DefaultPreemption implements PostFilterPlugin {
         Set<String> guarded = new HashSet<>();
         for (PodInfo pod : pods) {
             for (PodDisruptionBudget budget : known.computeIfAbsent(pod.namespace(), budgets)) {
-                var selector = PodSelection.selector(budget.getSpec().getSelector());
+                var selector = PodSelector.selector(budget.getSpec().getSelector());
                 var status = Objects.requireNonNullElseGet(budget.getStatus(), PodDisruptionBudgetStatus::new);
                 if (!selector.isEverything()
                         && selector.matches(pod.labels())

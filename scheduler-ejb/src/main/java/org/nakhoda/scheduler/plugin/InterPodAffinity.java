@@ -21,7 +21,7 @@ import org.nakhoda.scheduler.snapshot.NodeInfo;
 import org.nakhoda.scheduler.snapshot.PodAffinityTerms;
 import org.nakhoda.scheduler.snapshot.PodAffinityTerms.Term;
 import org.nakhoda.scheduler.snapshot.PodInfo;
-import org.nakhoda.scheduler.snapshot.PodSelection;
+import org.nakhoda.scheduler.snapshot.PodSelector;
 import org.nakhoda.scheduler.snapshot.Snapshot;
 
 /** Affinity and anti-affinity between pods. Anti-affinity holds both ways: a pod that is there keeps newcomers away, too. */
@@ -69,9 +69,9 @@ public final class InterPodAffinity implements FilterPlugin, ScorePlugin {
             this.terms = pod.terms();
             this.shunning = shunning;
             // a companion is one that all terms select
-            Optional<PodSelection> wanted = terms.together().stream()
+            Optional<PodSelector> wanted = terms.together().stream()
                     .map(term -> term.selection(snapshot))
-                    .reduce(PodSelection::and)
+                    .reduce(PodSelector::and)
                     .map(snapshot::shared);
             this.mayBeFirst = wanted.filter(selection -> selection.matches(pod)).isPresent();
             this.companions = census(terms.together(), term -> wanted.orElseThrow(), term -> 1, snapshot);
@@ -126,13 +126,13 @@ public final class InterPodAffinity implements FilterPlugin, ScorePlugin {
     }
 
     private static TopologyCounts census(
-            List<Term> terms, Function<Term, PodSelection> selecting, ToIntFunction<Term> weight, Snapshot snapshot) {
+            List<Term> terms, Function<Term, PodSelector> selecting, ToIntFunction<Term> weight, Snapshot snapshot) {
         return new TopologyCounts(terms.isEmpty() ? List.of() : snapshot.nodes(), counting(terms, selecting, weight));
     }
 
     private static BiConsumer<NodeInfo, TopologyDomainCounts> counting(
-            List<Term> terms, Function<Term, PodSelection> selecting, ToIntFunction<Term> weight) {
-        List<PodSelection> selections = terms.stream().map(selecting).toList();
+            List<Term> terms, Function<Term, PodSelector> selecting, ToIntFunction<Term> weight) {
+        List<PodSelector> selections = terms.stream().map(selecting).toList();
         return (node, sums) -> {
             for (int i = 0; i < terms.size(); i++) {
                 sums.add(

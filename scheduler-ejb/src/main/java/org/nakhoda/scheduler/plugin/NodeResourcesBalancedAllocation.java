@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.nakhoda.scheduler.framework.ScorePlugin;
 import org.nakhoda.scheduler.snapshot.NodeInfo;
 import org.nakhoda.scheduler.snapshot.PodInfo;
-import org.nakhoda.scheduler.snapshot.Resources;
+import org.nakhoda.scheduler.snapshot.ResourceAmounts;
 import org.nakhoda.scheduler.snapshot.Snapshot;
 
 /**
@@ -21,12 +21,12 @@ public final class NodeResourcesBalancedAllocation implements ScorePlugin {
 
     @Override
     public Optional<long[]> score(PodInfo pod, List<NodeInfo> feasible, Snapshot snapshot) {
-        Resources wanted = pod.requests();
+        ResourceAmounts wanted = pod.requests();
         if (resources.stream().allMatch(resource -> wanted.of(resource) == 0)) {
             return Optional.empty();
         }
         String[] compared = resources.stream()
-                .filter(resource -> !Resources.isExtended(resource) || wanted.of(resource) > 0)
+                .filter(resource -> !ResourceAmounts.isExtended(resource) || wanted.of(resource) > 0)
                 .toArray(String[]::new);
         double[] shares = new double[compared.length];
         long half = MAX_SCORE / 2;
@@ -35,12 +35,12 @@ public final class NodeResourcesBalancedAllocation implements ScorePlugin {
                 node -> half
                         + (half
                                         + balance(node, wanted, compared, shares)
-                                        - balance(node, Resources.NONE, compared, shares))
+                                        - balance(node, ResourceAmounts.NONE, compared, shares))
                                 / 2));
     }
 
     /** @param shares room to compute in */
-    private static long balance(NodeInfo node, Resources more, String[] compared, double[] shares) {
+    private static long balance(NodeInfo node, ResourceAmounts more, String[] compared, double[] shares) {
         int count = 0;
         double sum = 0;
         for (String resource : compared) {

@@ -11,11 +11,11 @@ import org.nakhoda.scheduler.framework.ClusterEvent;
 import org.nakhoda.scheduler.framework.FilterPlugin;
 import org.nakhoda.scheduler.framework.FilterResult;
 import org.nakhoda.scheduler.framework.ScorePlugin;
-import org.nakhoda.scheduler.snapshot.ExtendedRequest;
+import org.nakhoda.scheduler.snapshot.ExtendedResourceRequest;
 import org.nakhoda.scheduler.snapshot.NodeAttributes;
 import org.nakhoda.scheduler.snapshot.NodeInfo;
 import org.nakhoda.scheduler.snapshot.PodInfo;
-import org.nakhoda.scheduler.snapshot.Resources;
+import org.nakhoda.scheduler.snapshot.ResourceAmounts;
 import org.nakhoda.scheduler.snapshot.Snapshot;
 
 /** The pod's requests fit beside those of the node's pods; nodes score by what is left over, or by what is used. */
@@ -35,22 +35,22 @@ public final class NodeResourcesFit implements FilterPlugin, ScorePlugin {
                 pod.requests()
                         .amounts()
                         .filter(wanted -> !arguments.ignores(wanted.resource()))
-                        .toArray(Resources.Amount[]::new),
+                        .toArray(ResourceAmounts.Amount[]::new),
                 served(pod));
     }
 
     private List<String> served(PodInfo pod) {
         return pod.wishes().extended().stream()
-                .map(ExtendedRequest::resource)
+                .map(ExtendedResourceRequest::resource)
                 .filter(resource -> devices.classServing(resource).isPresent())
                 .toList();
     }
 
     private static final class ResourceFilter implements NodeFilter {
-        private final Resources.Amount[] amounts;
+        private final ResourceAmounts.Amount[] amounts;
         private final List<String> served;
 
-        ResourceFilter(Resources.Amount[] amounts, List<String> served) {
+        ResourceFilter(ResourceAmounts.Amount[] amounts, List<String> served) {
             this.amounts = amounts;
             this.served = served;
         }
@@ -66,7 +66,7 @@ public final class NodeResourcesFit implements FilterPlugin, ScorePlugin {
             }
             List<String> reasons = new ArrayList<>(isCrowded(node) ? List.of("Too many pods") : List.of());
             boolean never = false;
-            for (Resources.Amount wanted : amounts) {
+            for (ResourceAmounts.Amount wanted : amounts) {
                 if (missing(wanted, node) > 0) {
                     reasons.add("Insufficient " + wanted.resource());
                     never |= wanted.units() > node.allocatable().of(wanted.resource());
@@ -79,7 +79,7 @@ public final class NodeResourcesFit implements FilterPlugin, ScorePlugin {
             return node.pods().size() >= node.facts().allowedPods();
         }
 
-        private long missing(Resources.Amount wanted, NodeInfo node) {
+        private long missing(ResourceAmounts.Amount wanted, NodeInfo node) {
             long there = node.allocatable().of(wanted.resource());
             return there == 0 && served.contains(wanted.resource())
                     ? 0
@@ -89,10 +89,10 @@ public final class NodeResourcesFit implements FilterPlugin, ScorePlugin {
         @Override
         public String remedy(NodeInfo node) {
             List<String> words = new ArrayList<>();
-            for (Resources.Amount wanted : amounts) {
+            for (ResourceAmounts.Amount wanted : amounts) {
                 long missing = missing(wanted, node);
                 if (missing > 0) {
-                    words.add(new Resources.Amount(wanted.resource(), missing).toString());
+                    words.add(new ResourceAmounts.Amount(wanted.resource(), missing).toString());
                 }
             }
             if (isCrowded(node)) {
@@ -104,7 +104,7 @@ public final class NodeResourcesFit implements FilterPlugin, ScorePlugin {
         @Override
         public double distance(NodeInfo node) {
             double distance = isCrowded(node) ? 1 : 0;
-            for (Resources.Amount wanted : amounts) {
+            for (ResourceAmounts.Amount wanted : amounts) {
                 distance += Math.max(0, (double) missing(wanted, node) / wanted.units());
             }
             return distance;
@@ -118,7 +118,7 @@ public final class NodeResourcesFit implements FilterPlugin, ScorePlugin {
         boolean shaped = arguments.strategy() == PluginArguments.Strategy.REQUESTED_TO_CAPACITY_RATIO;
         arguments.weights().forEach((resource, weight) -> {
             long wanted = pod.scored().of(resource);
-            if (wanted == 0 && Resources.isExtended(resource)) {
+            if (wanted == 0 && ResourceAmounts.isExtended(resource)) {
                 return;
             }
             for (int i = 0; i < sums.length; i++) {

@@ -27,8 +27,9 @@ public final class NodeVolumeLimits implements FilterPlugin {
 
     @Override
     public NodeFilter preFilter(PodInfo pod, Snapshot snapshot) {
-        Map<String, List<CsiVolume>> wanted =
-                pod.claims().isEmpty() ? Map.of() : volumes(pod).collect(Collectors.groupingBy(CsiVolume::driver));
+        Map<String, List<CsiVolumeLimitKey>> wanted = pod.claims().isEmpty()
+                ? Map.of()
+                : volumes(pod).collect(Collectors.groupingBy(CsiVolumeLimitKey::driver));
         if (wanted.isEmpty()) {
             return NodeFilter.SKIP;
         }
@@ -38,12 +39,12 @@ public final class NodeVolumeLimits implements FilterPlugin {
                 .collect(Collectors.joining(" and ", "it must have fewer attached volumes of ", "")));
     }
 
-    private boolean exceeds(NodeInfo node, String driver, List<CsiVolume> wanted) {
+    private boolean exceeds(NodeInfo node, String driver, List<CsiVolumeLimitKey> wanted) {
         OptionalInt limit = storage.limit(node.name(), driver);
         if (limit.isEmpty()) {
             return false;
         }
-        Set<CsiVolume> there = Stream.concat(
+        Set<CsiVolumeLimitKey> there = Stream.concat(
                         node.pods().stream().flatMap(this::volumes),
                         storage.attached(node.name()).stream().flatMap(name -> storage.csiVolume(name).stream()))
                 .filter(volume -> volume.driver().equals(driver))
@@ -51,7 +52,7 @@ public final class NodeVolumeLimits implements FilterPlugin {
         return there.addAll(wanted) && there.size() > limit.getAsInt();
     }
 
-    private Stream<CsiVolume> volumes(PodInfo pod) {
+    private Stream<CsiVolumeLimitKey> volumes(PodInfo pod) {
         return pod.claims().stream().flatMap(use -> storage.csiVolume(use.claim()).stream());
     }
 

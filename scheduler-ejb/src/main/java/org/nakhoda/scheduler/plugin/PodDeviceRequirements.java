@@ -27,7 +27,7 @@ import org.nakhoda.scheduler.device.DeviceId;
 import org.nakhoda.scheduler.device.ExtendedResourceClaim;
 import org.nakhoda.scheduler.framework.FilterPlugin;
 import org.nakhoda.scheduler.framework.FilterResult;
-import org.nakhoda.scheduler.snapshot.ExtendedRequest;
+import org.nakhoda.scheduler.snapshot.ExtendedResourceRequest;
 import org.nakhoda.scheduler.snapshot.NodeInfo;
 import org.nakhoda.scheduler.snapshot.PodInfo;
 
@@ -76,7 +76,7 @@ final class PodDeviceRequirements implements FilterPlugin.NodeFilter {
                 .flatMap(AllocatedDeviceShare::of)
                 .collect(Collectors.groupingBy(AllocatedDeviceShare::device));
         this.own = claims(pod, cache);
-        for (ExtendedRequest request : pod.wishes().extended()) {
+        for (ExtendedResourceRequest request : pod.wishes().extended()) {
             cache.classServing(request.resource()).ifPresent(name -> classes.put(request.resource(), name));
         }
         byClasses.put(classes, claimsWith(classes));

@@ -16,7 +16,7 @@ import org.nakhoda.scheduler.framework.ScorePlugin;
 import org.nakhoda.scheduler.snapshot.NodeAttributes;
 import org.nakhoda.scheduler.snapshot.NodeInfo;
 import org.nakhoda.scheduler.snapshot.PodInfo;
-import org.nakhoda.scheduler.snapshot.PodSelection;
+import org.nakhoda.scheduler.snapshot.PodSelector;
 import org.nakhoda.scheduler.snapshot.Snapshot;
 
 /** Spreads the pods of a workload over nodes, zones or other domains: as the pod says, or else by the profile's defaults. */
@@ -56,7 +56,7 @@ public final class PodTopologySpread implements FilterPlugin, ScorePlugin {
                 .stream().filter(one -> when.equals(one.getWhenUnsatisfiable())).toList();
         if (!own.isEmpty() || stated.isEmpty()) {
             return stated.stream()
-                    .map(one -> SpreadConstraint.of(one, PodSelection.selector(one.getLabelSelector()), pod, snapshot))
+                    .map(one -> SpreadConstraint.of(one, PodSelector.selector(one.getLabelSelector()), pod, snapshot))
                     .toList();
         }
         LabelSelector selector = siblings.apply(pod);
@@ -199,7 +199,7 @@ public final class PodTopologySpread implements FilterPlugin, ScorePlugin {
     private static boolean mayCount(PodInfo other, PodInfo pod) {
         List<TopologySpreadConstraint> own = pod.spec().getTopologySpreadConstraints();
         return own.isEmpty()
-                || own.stream().anyMatch(one -> PodSelection.selector(one.getLabelSelector())
+                || own.stream().anyMatch(one -> PodSelector.selector(one.getLabelSelector())
                         .matches(other.labels()));
     }
 }

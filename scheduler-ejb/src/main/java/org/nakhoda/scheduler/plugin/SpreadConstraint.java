@@ -11,7 +11,7 @@ import org.nakhoda.api.selector.LabelSelector;
 import org.nakhoda.client.pod.RequiredNodeAffinity;
 import org.nakhoda.scheduler.snapshot.NodeInfo;
 import org.nakhoda.scheduler.snapshot.PodInfo;
-import org.nakhoda.scheduler.snapshot.PodSelection;
+import org.nakhoda.scheduler.snapshot.PodSelector;
 import org.nakhoda.scheduler.snapshot.Snapshot;
 
 /**
@@ -22,17 +22,17 @@ import org.nakhoda.scheduler.snapshot.Snapshot;
  * @param byTaints the same for nodes whose taints it does not tolerate
  */
 record SpreadConstraint(
-        String key, int maxSkew, int minDomains, PodSelection pods, boolean byAffinity, boolean byTaints) {
+        String key, int maxSkew, int minDomains, PodSelector pods, boolean byAffinity, boolean byTaints) {
     static SpreadConstraint of(
             TopologySpreadConstraint stated, LabelSelector selector, PodInfo pod, Snapshot snapshot) {
         Map<String, String> own = new HashMap<>(pod.labels());
         own.keySet().retainAll(stated.getMatchLabelKeys());
-        LabelSelector labels = own.isEmpty() ? selector : PodSelection.both(selector, LabelSelector.ofLabels(own));
+        LabelSelector labels = own.isEmpty() ? selector : PodSelector.both(selector, LabelSelector.ofLabels(own));
         return new SpreadConstraint(
                 stated.getTopologyKey(),
                 stated.getMaxSkew(),
                 Objects.requireNonNullElse(stated.getMinDomains(), 1),
-                snapshot.shared(new PodSelection(Optional.of(Set.of(pod.namespace())), labels, false)),
+                snapshot.shared(new PodSelector(Optional.of(Set.of(pod.namespace())), labels, false)),
                 !"Ignore".equals(stated.getNodeAffinityPolicy()) && NodeAffinity.isChoosy(pod.spec()),
                 "Honor".equals(stated.getNodeTaintsPolicy()));
     }

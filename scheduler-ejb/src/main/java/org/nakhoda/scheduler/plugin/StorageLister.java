@@ -36,15 +36,16 @@ public interface StorageLister {
     Collection<String> attached(String node);
 
     /** Of the volume with this name; empty also if there is none. */
-    default Optional<CsiVolume> csiVolume(String name) {
-        return volume(name).flatMap(CsiVolume::of);
+    default Optional<CsiVolumeLimitKey> csiVolume(String name) {
+        return volume(name).flatMap(CsiVolumeLimitKey::of);
     }
 
     /** What a claim has or will get. Asked for every pod of every node. */
-    default Optional<CsiVolume> csiVolume(ObjectName claim) {
-        return claim(claim).flatMap(found -> volumeOf(found).map(CsiVolume::of).orElseGet(() -> storageClass(
-                        StorageClasses.of(found))
-                .map(made -> new CsiVolume(made.getProvisioner(), claim.toString()))));
+    default Optional<CsiVolumeLimitKey> csiVolume(ObjectName claim) {
+        return claim(claim)
+                .flatMap(found -> volumeOf(found).map(CsiVolumeLimitKey::of).orElseGet(() -> storageClass(
+                                StorageClasses.of(found))
+                        .map(made -> new CsiVolumeLimitKey(made.getProvisioner(), claim.toString()))));
     }
 
     /** The claims of a pod that exist. */

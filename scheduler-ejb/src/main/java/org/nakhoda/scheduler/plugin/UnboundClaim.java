@@ -13,7 +13,7 @@ import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.volume.VolumeAnnotations;
 import org.nakhoda.client.volume.VolumeMatcher;
 import org.nakhoda.scheduler.snapshot.NodeInfo;
-import org.nakhoda.scheduler.snapshot.PodSelection;
+import org.nakhoda.scheduler.snapshot.PodSelector;
 
 /**
  * A claim that waits for its first consumer.
@@ -92,7 +92,7 @@ record UnboundClaim(
                             ? capacity.getMaximumVolumeSize()
                             : capacity.getCapacity();
                     return most != null
-                            && PodSelection.selector(capacity.getNodeTopology()).matches(node.labels())
+                            && PodSelector.selector(capacity.getNodeTopology()).matches(node.labels())
                             && ResourceQuantities.of(most).compareTo(size()) >= 0;
                 });
     }

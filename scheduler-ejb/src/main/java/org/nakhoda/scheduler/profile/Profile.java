@@ -18,7 +18,7 @@ import org.nakhoda.scheduler.framework.FilterPlugin;
 import org.nakhoda.scheduler.framework.Framework;
 import org.nakhoda.scheduler.framework.Plugin;
 import org.nakhoda.scheduler.framework.PostFilterPlugin;
-import org.nakhoda.scheduler.framework.QueuePlugin;
+import org.nakhoda.scheduler.framework.PreEnqueuePlugin;
 import org.nakhoda.scheduler.framework.ScorePlugin;
 import org.nakhoda.scheduler.plugin.DefaultPreemption;
 import org.nakhoda.scheduler.plugin.DynamicResources;
@@ -45,7 +45,7 @@ import tools.jackson.databind.JsonNode;
  * @param byName those that may reject a pod
  */
 public record Profile(
-        Framework framework, List<QueuePlugin> gates, List<BindingPlugin> binders, Map<String, Plugin> byName) {
+        Framework framework, List<PreEnqueuePlugin> gates, List<BindingPlugin> binders, Map<String, Plugin> byName) {
     static Profile of(ProfileConfiguration wanted, PluginContext around) {
         Map<DefaultPlugin, Optional<Plugin>> made = new EnumMap<>(DefaultPlugin.class);
         Points points = new Points(
@@ -66,7 +66,7 @@ public record Profile(
                         points.at(ExtensionPoint.POST_FILTER, PostFilterPlugin.class),
                         around.extenders(),
                         wanted.percentageOfNodesToScore()),
-                points.at(ExtensionPoint.PRE_ENQUEUE, QueuePlugin.class),
+                points.at(ExtensionPoint.PRE_ENQUEUE, PreEnqueuePlugin.class),
                 binders,
                 filters.stream().collect(Collectors.toMap(Plugin::name, Function.identity())));
     }

@@ -177,7 +177,7 @@ public final class SchedulingQueue {
      *
      * @return empty if the pod was removed meanwhile
      */
-    public Optional<QueuePlacement> rejected(PodInfo tried, Set<String> plugins) {
+    public Optional<RequeuePosition> rejected(PodInfo tried, Set<String> plugins) {
         lock.lock();
         try {
             Entry entry = entries.get(tried.uid());
@@ -185,7 +185,7 @@ public final class SchedulingQueue {
                 return Optional.empty();
             }
             QueuedPod rejected = entry.queued().rejected(plugins, clock.instant());
-            QueuePlacement standing = new QueuePlacement(
+            RequeuePosition standing = new RequeuePosition(
                     rejected.refusals(),
                     ready.size(),
                     ready.stream()

@@ -26,7 +26,7 @@ public record NodeAttributes(
         Map<String, String> labels,
         List<Taint> taints,
         boolean unschedulable,
-        Resources allocatable,
+        ResourceAmounts allocatable,
         long allowedPods,
         Map<String, Long> images,
         Set<String> features) {
@@ -46,8 +46,8 @@ public record NodeAttributes(
                 Collections.unmodifiableMap(new HashMap<>(node.getMetadata().getLabels())),
                 List.copyOf(spec.getTaints()),
                 Boolean.TRUE.equals(spec.getUnschedulable()),
-                Resources.of(amounts),
-                amounts.get(Resources.PODS).value(),
+                ResourceAmounts.of(amounts),
+                amounts.get(ResourceAmounts.PODS).value(),
                 Map.copyOf(images),
                 Set.copyOf(status.getDeclaredFeatures()));
     }

@@ -19,8 +19,8 @@ public final class NodeInfo {
     private final NodeAttributes facts;
     private final List<PodInfo> pods;
     private final List<PodInfo> podsWithTerms;
-    private final Resources requested;
-    private final Resources scored;
+    private final ResourceAmounts requested;
+    private final ResourceAmounts scored;
     private final NodeInfo actual;
 
     /** Threads that race here count twice. */
@@ -28,7 +28,7 @@ public final class NodeInfo {
 
     private int oldestCount;
 
-    private record Count(PodSelection of, int pods) {}
+    private record Count(PodSelector of, int pods) {}
 
     NodeInfo(NodeAttributes facts, Collection<PodInfo> pods) {
         this(facts, List.copyOf(pods), null);
@@ -38,8 +38,8 @@ public final class NodeInfo {
         this.facts = facts;
         this.pods = pods;
         this.actual = actual == null ? this : actual;
-        Resources requests = Resources.NONE;
-        Resources scores = Resources.NONE;
+        ResourceAmounts requests = ResourceAmounts.NONE;
+        ResourceAmounts scores = ResourceAmounts.NONE;
         List<PodInfo> withTerms = new ArrayList<>(0);
         for (PodInfo pod : pods) {
             requests = requests.plus(pod.requests());
@@ -80,17 +80,17 @@ public final class NodeInfo {
         return facts.labels();
     }
 
-    public Resources allocatable() {
+    public ResourceAmounts allocatable() {
         return facts.allocatable();
     }
 
     /** What the node's pods request together. */
-    public Resources requested() {
+    public ResourceAmounts requested() {
         return requested;
     }
 
     /** The same, with something for containers that request nothing. */
-    public Resources scored() {
+    public ResourceAmounts scored() {
         return scored;
     }
 
@@ -109,7 +109,7 @@ public final class NodeInfo {
      * @param selection as {@link Snapshot#shared} gives it
      */
     @SuppressWarnings("ReferenceEquality")
-    public int count(PodSelection selection) {
+    public int count(PodSelector selection) {
         if (pods.isEmpty()) {
             return 0;
         }

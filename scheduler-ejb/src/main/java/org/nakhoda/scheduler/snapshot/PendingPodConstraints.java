@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * @param extended what a node may have itself, or a class of devices
  */
 public record PendingPodConstraints(
-        Pod pod, List<String> images, Set<String> features, List<ExtendedRequest> extended) {
+        Pod pod, List<String> images, Set<String> features, List<ExtendedResourceRequest> extended) {
     static PendingPodConstraints of(Pod pod) {
         PodSpec spec = pod.getSpec();
         List<Container> containers = Stream.concat(spec.getInitContainers().stream(), spec.getContainers().stream())
@@ -36,7 +36,7 @@ public record PendingPodConstraints(
                 .filter(Objects::nonNull)
                 .toList();
         return new PendingPodConstraints(
-                whatDecides(pod), images, features(spec, containers), ExtendedRequest.of(spec, containers));
+                whatDecides(pod), images, features(spec, containers), ExtendedResourceRequest.of(spec, containers));
     }
 
     private static Set<String> features(PodSpec spec, List<Container> containers) {

@@ -33,15 +33,15 @@ public record PodAffinityTerms(List<Term> together, List<Term> apart, List<Term>
                     && (namespaces.contains(pod.namespace()) || namespaceLabels.matches(labelsOfNamespace));
         }
 
-        public PodSelection selection(Snapshot snapshot) {
+        public PodSelector selection(Snapshot snapshot) {
             if (namespaceLabels.isEverything()) {
-                return new PodSelection(Optional.empty(), labels, true);
+                return new PodSelector(Optional.empty(), labels, true);
             }
             Set<String> all = new HashSet<>(namespaces);
             if (!namespaceLabels.isNothing()) {
                 all.addAll(snapshot.namespaces(namespaceLabels));
             }
-            return new PodSelection(Optional.of(all), labels, true);
+            return new PodSelector(Optional.of(all), labels, true);
         }
     }
 
@@ -73,9 +73,9 @@ public record PodAffinityTerms(List<Term> together, List<Term> apart, List<Term>
     private static Term term(PodAffinityTerm term, String namespace, int weight) {
         boolean own = term.getNamespaces().isEmpty() && term.getNamespaceSelector() == null;
         return new Term(
-                PodSelection.selector(term.getLabelSelector()),
+                PodSelector.selector(term.getLabelSelector()),
                 own ? Set.of(namespace) : Set.copyOf(term.getNamespaces()),
-                PodSelection.selector(term.getNamespaceSelector()),
+                PodSelector.selector(term.getNamespaceSelector()),
                 term.getTopologyKey(),
                 weight);
     }

@@ -36,8 +36,8 @@ public record PodInfo(
         Instant started,
         int priority,
         Map<String, String> labels,
-        Resources requests,
-        Resources scored,
+        ResourceAmounts requests,
+        ResourceAmounts scored,
         Set<HostPort> hostPorts,
         List<PodVolumeClaims.Use> claims,
         List<InlineDisk> disks,
@@ -67,7 +67,7 @@ public record PodInfo(
         String node = spec.getNodeName() == null || spec.getNodeName().isEmpty() ? null : spec.getNodeName();
         EffectivePodResources needs = PodResourceRequirements.of(pod);
         ResourceList stated = needs.requests();
-        Resources requests = Resources.of(stated);
+        ResourceAmounts requests = ResourceAmounts.of(stated);
         return new PodInfo(
                 metadata.getNamespace(),
                 metadata.getName(),
@@ -99,8 +99,8 @@ public record PodInfo(
     }
 
     /** A pod that requests something itself leaves nothing to assume of it. */
-    private static Resources scored(EffectivePodResources needs, ResourceList stated, Resources requests) {
-        Resources scored = Resources.of(
+    private static ResourceAmounts scored(EffectivePodResources needs, ResourceList stated, ResourceAmounts requests) {
+        ResourceAmounts scored = ResourceAmounts.of(
                 needs.requests(needs.requestsAsWhole() ? ASSUMED.only(name -> !stated.has(name)) : ASSUMED));
         return scored.equals(requests) ? requests : scored;
     }

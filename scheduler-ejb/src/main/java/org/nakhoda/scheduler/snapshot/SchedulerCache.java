@@ -20,7 +20,7 @@ import org.nakhoda.scheduler.snapshot.NominatedPods.Nomination;
  */
 public final class SchedulerCache {
     private final Object lock = new Object();
-    private final Map<PodSelection, PodSelection> selections = new ConcurrentHashMap<>();
+    private final Map<PodSelector, PodSelector> selections = new ConcurrentHashMap<>();
 
     @GuardedBy("lock")
     private final Map<String, NodeAttributes> nodes = new TreeMap<>();
@@ -54,7 +54,7 @@ public final class SchedulerCache {
 
     /** The parts of the last snapshot; null where one is out of date. */
     private static final class SnapshotParts {
-        private NodeOrder order;
+        private NodeOrderAndImageIndex order;
         private NodeInfo[] nodes = new NodeInfo[0];
         private final Set<String> changedNodes = new HashSet<>();
         private Map<String, Map<String, String>> namespaces;
@@ -85,7 +85,7 @@ public final class SchedulerCache {
     public Optional<NodeAttributes> setNode(NodeAttributes node) {
         synchronized (lock) {
             NodeAttributes before = nodes.put(node.name(), node);
-            if (before == null || !NodeOrder.outlives(before, node)) {
+            if (before == null || !NodeOrderAndImageIndex.outlives(before, node)) {
                 built.order = null;
             }
             if (!node.equals(before)) {
@@ -218,7 +218,7 @@ public final class SchedulerCache {
     /** Nodes that have not changed are moved, not built anew. */
     @GuardedBy("lock")
     private void reorderLocked() {
-        built.order = NodeOrder.of(nodes.values());
+        built.order = NodeOrderAndImageIndex.of(nodes.values());
         NodeInfo[] before = built.nodes;
         built.nodes = new NodeInfo[nodes.size()];
         for (NodeInfo node : before) {

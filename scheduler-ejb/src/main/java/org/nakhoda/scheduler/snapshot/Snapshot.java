@@ -13,20 +13,20 @@ public final class Snapshot {
     private static final int MOST_SELECTIONS = 1000;
 
     private final List<NodeInfo> nodes;
-    private final NodeOrder order;
+    private final NodeOrderAndImageIndex order;
     private final Map<String, Map<String, String>> namespaces;
     private final NominatedPods nominations;
     private final boolean anyTerms;
-    private final Map<PodSelection, PodSelection> selections;
+    private final Map<PodSelector, PodSelector> selections;
 
     /** @param selections goes on from one snapshot to the next */
     Snapshot(
             NodeInfo[] nodes,
-            NodeOrder order,
+            NodeOrderAndImageIndex order,
             Map<String, Map<String, String>> namespaces,
             NominatedPods nominations,
             boolean anyTerms,
-            Map<PodSelection, PodSelection> selections) {
+            Map<PodSelector, PodSelector> selections) {
         this.nodes = Collections.unmodifiableList(Arrays.asList(nodes));
         this.order = order;
         this.namespaces = namespaces;
@@ -69,7 +69,7 @@ public final class Snapshot {
     }
 
     /** One instance for selections that are equal, by which {@link NodeInfo#count} knows them again. */
-    public PodSelection shared(PodSelection selection) {
+    public PodSelector shared(PodSelector selection) {
         if (selections.size() > MOST_SELECTIONS) {
             selections.clear();
         }

@@ -71,9 +71,9 @@ class SchedulingQueueTest implements SchedulingQueue.Rules {
         queue.wake(HELPFUL);
         assertThat(next()).isEqualTo("stuck");
 
-        QueuePlacement standing = queue.rejected(pod("stuck", 0), PLUGINS).orElseThrow();
+        RequeuePosition standing = queue.rejected(pod("stuck", 0), PLUGINS).orElseThrow();
         assertThat(standing)
-                .isEqualTo(new QueuePlacement(2, 0, List.of(), 0, now.plusSeconds(2), now.plusSeconds(300)));
+                .isEqualTo(new RequeuePosition(2, 0, List.of(), 0, now.plusSeconds(2), now.plusSeconds(300)));
         now = standing.notAfter().minusSeconds(1);
         queue.flushUnschedulable();
         assertThat(next()).isNull();

@@ -42,7 +42,7 @@ import org.nakhoda.config.scheduler.SchedulerConfiguration;
 import org.nakhoda.controllers.ControllerManager;
 import org.nakhoda.controllers.context.ControllerManagerConfig;
 import org.nakhoda.it.cluster.ControlPlaneCluster;
-import org.nakhoda.scheduler.run.SchedulerLoop;
+import org.nakhoda.scheduler.run.LeaderElectedScheduler;
 
 /** The scheduler and the controllers taken out of the master: the same code in another process, over HTTPS. */
 class ComponentsOverHttpsIT {
@@ -85,8 +85,8 @@ class ComponentsOverHttpsIT {
                                     List.of(IpRange.parse("10.244.0.0/16")), 24, 64)),
                             Optional.of(Files.readString(cluster.pki().resolve("ca.crt"))),
                             Optional.empty()));
-            SchedulerLoop scheduler =
-                    new SchedulerLoop(SchedulerConfiguration.DEFAULT, forScheduler, executor, Clock.systemUTC());
+            LeaderElectedScheduler scheduler = new LeaderElectedScheduler(
+                    SchedulerConfiguration.DEFAULT, forScheduler, executor, Clock.systemUTC());
 
             // when both run elsewhere
             AtomicReference<RuntimeException> lastTrouble = new AtomicReference<>();

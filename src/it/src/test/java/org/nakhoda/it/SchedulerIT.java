@@ -16,7 +16,7 @@ import org.nakhoda.client.connect.HttpsControlPlane;
 import org.nakhoda.config.scheduler.SchedulerConfiguration;
 import org.nakhoda.it.cluster.ControlPlaneCluster;
 import org.nakhoda.it.cluster.Kubectl;
-import org.nakhoda.scheduler.run.SchedulerLoop;
+import org.nakhoda.scheduler.run.LeaderElectedScheduler;
 
 /** A scheduler elsewhere, with a name of its own, and two nodes without agents: what kubectl and the launcher show of its work. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -30,7 +30,7 @@ class SchedulerIT {
     private final Kubectl kubectl =
             cluster.kubectl(Kubectl.binaries().get(Kubectl.binaries().size() - 1));
     private HttpsControlPlane controlPlane;
-    private SchedulerLoop scheduler;
+    private LeaderElectedScheduler scheduler;
 
     @BeforeAll
     void start() {
@@ -51,7 +51,8 @@ class SchedulerIT {
         }
         kubectl.ok("taint nodes east west node.kubernetes.io/not-ready-");
         controlPlane = cluster.controlPlane("scheduler", "kube-scheduler");
-        scheduler = new SchedulerLoop(SchedulerConfiguration.parse("""
+        scheduler = new LeaderElectedScheduler(
+                SchedulerConfiguration.parse("""
                 apiVersion: kubescheduler.config.k8s.io/v1
                 kind: KubeSchedulerConfiguration
                 profiles: [{schedulerName: story}]

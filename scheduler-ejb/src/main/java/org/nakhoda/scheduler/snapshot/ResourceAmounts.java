@@ -12,8 +12,8 @@ import org.nakhoda.api.quantity.ResourceList;
  *
  * @param others extended resources and huge pages, by name; never holds zeros
  */
-public record Resources(long milliCpu, long memory, long ephemeralStorage, Map<String, Long> others) {
-    public static final Resources NONE = new Resources(0, 0, 0, Map.of());
+public record ResourceAmounts(long milliCpu, long memory, long ephemeralStorage, Map<String, Long> others) {
+    public static final ResourceAmounts NONE = new ResourceAmounts(0, 0, 0, Map.of());
 
     public static final String CPU = "cpu";
     public static final String MEMORY = "memory";
@@ -24,7 +24,7 @@ public record Resources(long milliCpu, long memory, long ephemeralStorage, Map<S
     private static final Set<String> NAMED = Set.of(CPU, MEMORY, EPHEMERAL_STORAGE, PODS);
 
     /** Rounds up to whole units. */
-    public static Resources of(ResourceList list) {
+    public static ResourceAmounts of(ResourceList list) {
         if (list.isEmpty()) {
             return NONE;
         }
@@ -34,7 +34,7 @@ public record Resources(long milliCpu, long memory, long ephemeralStorage, Map<S
                 others.put(name, amount.value());
             }
         });
-        return new Resources(
+        return new ResourceAmounts(
                 list.get(CPU).milliValue(),
                 list.get(MEMORY).value(),
                 list.get(EPHEMERAL_STORAGE).value(),
@@ -76,11 +76,11 @@ public record Resources(long milliCpu, long memory, long ephemeralStorage, Map<S
                 .filter(amount -> amount.units() > 0);
     }
 
-    public Resources plus(Resources more) {
+    public ResourceAmounts plus(ResourceAmounts more) {
         if (more == NONE) {
             return this;
         }
-        return new Resources(
+        return new ResourceAmounts(
                 milliCpu + more.milliCpu,
                 memory + more.memory,
                 ephemeralStorage + more.ephemeralStorage,

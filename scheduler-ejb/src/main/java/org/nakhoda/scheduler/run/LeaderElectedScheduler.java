@@ -23,8 +23,8 @@ import org.slf4j.LoggerFactory;
  *
  * {@link #start} and {@link #stop} may be repeated and come from any thread; every run has its own client, caches and queue.
  */
-public final class SchedulerLoop implements LeaderElectedComponent {
-    private static final Logger LOG = LoggerFactory.getLogger(SchedulerLoop.class);
+public final class LeaderElectedScheduler implements LeaderElectedComponent {
+    private static final Logger LOG = LoggerFactory.getLogger(LeaderElectedScheduler.class);
     private static final String USER = "system:kube-scheduler";
 
     private final SchedulerConfiguration configuration;
@@ -37,7 +37,7 @@ public final class SchedulerLoop implements LeaderElectedComponent {
     private Loop run;
 
     /** @param executor has a thread for the loop and some for bindings */
-    public SchedulerLoop(
+    public LeaderElectedScheduler(
             SchedulerConfiguration configuration, ClusterConnection controlPlane, Executor executor, Clock clock) {
         this.configuration = configuration;
         this.controlPlane = controlPlane;

@@ -12,8 +12,8 @@ import java.util.TreeMap;
  *
  * @param images on how many nodes each is
  */
-record NodeOrder(Map<String, Integer> positions, Map<String, Integer> images) {
-    static NodeOrder of(Collection<NodeAttributes> nodes) {
+record NodeOrderAndImageIndex(Map<String, Integer> positions, Map<String, Integer> images) {
+    static NodeOrderAndImageIndex of(Collection<NodeAttributes> nodes) {
         Map<String, Queue<String>> zones = new TreeMap<>();
         Map<String, Integer> images = new HashMap<>();
         for (NodeAttributes node : nodes) {
@@ -25,7 +25,7 @@ record NodeOrder(Map<String, Integer> positions, Map<String, Integer> images) {
             zones.values().forEach(zone -> positions.put(zone.remove(), positions.size()));
             zones.values().removeIf(Queue::isEmpty);
         }
-        return new NodeOrder(positions, images);
+        return new NodeOrderAndImageIndex(positions, images);
     }
 
     static boolean outlives(NodeAttributes before, NodeAttributes after) {

@@ -12,5 +12,5 @@ import java.util.List;
  * @param notBefore until then it is tried only while no other pod is ready
  * @param notAfter then it is tried even if nothing has changed
  */
-public record QueuePlacement(
+public record RequeuePosition(
         int attempts, int ready, List<String> next, int waiting, Instant notBefore, Instant notAfter) {}

@@ -5,8 +5,8 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import org.nakhoda.client.meta.OwnerReferences;
 
 /** The pods that controllers would make, as far as can be told from those that they have made. */
-final class ReplacementPods {
-    private ReplacementPods() {}
+final class SimulatedReplacementPods {
+    private SimulatedReplacementPods() {}
 
     /** One of a DaemonSet, or a static one. */
     static boolean belongsToNode(Pod pod) {

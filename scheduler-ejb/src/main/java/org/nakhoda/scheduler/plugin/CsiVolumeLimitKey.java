@@ -8,10 +8,10 @@ import java.util.Optional;
  *
  * @param handle the claim's name while the volume is still to be made
  */
-public record CsiVolume(String driver, String handle) {
+public record CsiVolumeLimitKey(String driver, String handle) {
     /** Empty if no CSI driver serves it. */
-    public static Optional<CsiVolume> of(PersistentVolume volume) {
+    public static Optional<CsiVolumeLimitKey> of(PersistentVolume volume) {
         return Optional.ofNullable(volume.getSpec().getCsi())
-                .map(csi -> new CsiVolume(csi.getDriver(), csi.getVolumeHandle()));
+                .map(csi -> new CsiVolumeLimitKey(csi.getDriver(), csi.getVolumeHandle()));
     }
 }

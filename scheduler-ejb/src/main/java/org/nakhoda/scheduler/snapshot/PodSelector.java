@@ -13,7 +13,7 @@ import org.nakhoda.client.meta.Selectors;
  * @param namespaces empty for all
  * @param terminating whether those count that are being deleted
  */
-public record PodSelection(Optional<Set<String>> namespaces, LabelSelector labels, boolean terminating) {
+public record PodSelector(Optional<Set<String>> namespaces, LabelSelector labels, boolean terminating) {
     public boolean matches(PodInfo pod) {
         return (terminating || pod.life() == PodInfo.LifecycleState.LIVING)
                 && labels.matches(pod.labels())
@@ -21,13 +21,13 @@ public record PodSelection(Optional<Set<String>> namespaces, LabelSelector label
     }
 
     /** The pods that both select. */
-    public PodSelection and(PodSelection other) {
+    public PodSelector and(PodSelector other) {
         Optional<Set<String>> shared = namespaces
                 .map(mine -> other.namespaces
                         .map(theirs -> mine.stream().filter(theirs::contains).collect(Collectors.toSet()))
                         .orElse(mine))
                 .or(other::namespaces);
-        return new PodSelection(shared, both(labels, other.labels), terminating && other.terminating);
+        return new PodSelector(shared, both(labels, other.labels), terminating && other.terminating);
     }
 
     public static LabelSelector both(LabelSelector one, LabelSelector other) {

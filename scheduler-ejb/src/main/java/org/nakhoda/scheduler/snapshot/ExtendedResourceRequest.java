@@ -13,15 +13,15 @@ import org.nakhoda.client.pod.ResourceQuantities;
  * @param name as Kubernetes calls the request for devices that stands for it
  * @param brief whether the container has ended before the next one starts
  */
-public record ExtendedRequest(String name, String container, boolean brief, String resource, long count) {
+public record ExtendedResourceRequest(String name, String container, boolean brief, String resource, long count) {
     /** In the order in which the containers start. */
-    static List<ExtendedRequest> of(PodSpec spec, List<Container> containers) {
-        List<ExtendedRequest> all = new ArrayList<>();
+    static List<ExtendedResourceRequest> of(PodSpec spec, List<Container> containers) {
+        List<ExtendedResourceRequest> all = new ArrayList<>();
         for (int index = 0; index < containers.size(); index++) {
             Container container = containers.get(index);
             if (container.getResources() == null
                     || container.getResources().getRequests().keySet().stream()
-                            .noneMatch(ExtendedRequest::isExtended)) {
+                            .noneMatch(ExtendedResourceRequest::isExtended)) {
                 continue;
             }
             boolean brief = index < spec.getInitContainers().size() && !"Always".equals(container.getRestartPolicy());
@@ -30,7 +30,7 @@ public record ExtendedRequest(String name, String container, boolean brief, Stri
                 long count = ResourceQuantities.of(asked.getValue()).value();
                 if (isExtended(asked.getKey()) && count > 0) {
                     String name = "container-" + index + "-request-" + place;
-                    all.add(new ExtendedRequest(name, container.getName(), brief, asked.getKey(), count));
+                    all.add(new ExtendedResourceRequest(name, container.getName(), brief, asked.getKey(), count));
                 }
                 place++;
             }

@@ -33,7 +33,7 @@ import org.nakhoda.controllers.scale.ScaleClient;
 public final class HorizontalPodAutoscalerController implements Reconciler<ObjectName> {
     private static final String ACCOUNT = "horizontal-pod-autoscaler";
 
-    private final AutoscalerStates states = new AutoscalerStates();
+    private final AutoscalerStateCache states = new AutoscalerStateCache();
     private final Lister<HorizontalPodAutoscaler> autoscalers;
     private final Lister<Pod> pods;
     private final KubernetesClient client;
@@ -167,14 +167,14 @@ public final class HorizontalPodAutoscalerController implements Reconciler<Objec
                 scale.present(),
                 Tolerance.of(autoscaler.getSpec().getBehavior()),
                 now);
-        List<ReplicaProposal> proposals = new ArrayList<>();
+        List<MetricReplicaProposal> proposals = new ArrayList<>();
         for (MetricSpec metric : autoscaler.getSpec().getMetrics()) {
             proposals.add(propose(metric, key.namespace(), scale.selector(), workload));
         }
         proposals.stream()
                 .flatMap(proposal -> proposal.failure().stream())
                 .forEach(failure -> events.warning(autoscaler, failure.reason(), failure.message()));
-        Recommendation recommendation = Recommendation.of(proposals, scale.wanted());
+        CombinedReplicaRecommendation recommendation = CombinedReplicaRecommendation.of(proposals, scale.wanted());
         report.found(scale.wanted(), recommendation.statuses());
         report.add(recommendation.active());
         if (recommendation.replicas().isEmpty()) {
@@ -188,11 +188,11 @@ public final class HorizontalPodAutoscalerController implements Reconciler<Objec
         return Optional.of(plan);
     }
 
-    private ReplicaProposal propose(MetricSpec metric, String namespace, String selector, ScaleTarget workload) {
+    private MetricReplicaProposal propose(MetricSpec metric, String namespace, String selector, ScaleTarget workload) {
         try {
             return MetricEvaluator.propose(metric, metrics.read(metric, namespace, selector), workload);
         } catch (MetricUnavailableException e) {
-            return ReplicaProposal.none(metric, e.getMessage());
+            return MetricReplicaProposal.none(metric, e.getMessage());
         }
     }
 
@@ -218,7 +218,7 @@ public final class HorizontalPodAutoscalerController implements Reconciler<Objec
         }
         states.keep(key, selector);
         List<Pod> selected = pods.inNamespace(key.namespace()).stream()
-                .filter(pod -> AutoscalerStates.selects(selector, pod))
+                .filter(pod -> AutoscalerStateCache.selects(selector, pod))
                 .toList();
         List<ObjectName> selecting = states.selecting(key.namespace(), selected);
         if (selecting.size() > 1) {

@@ -16,7 +16,7 @@ final class MetricEvaluator {
 
     private MetricEvaluator() {}
 
-    static ReplicaProposal propose(MetricSpec spec, MetricReading reading, ScaleTarget workload)
+    static MetricReplicaProposal propose(MetricSpec spec, MetricReading reading, ScaleTarget workload)
             throws MetricUnavailableException {
         return switch (spec.getType()) {
             case "Resource" -> ofResource(spec, reading, workload);
@@ -28,7 +28,7 @@ final class MetricEvaluator {
         };
     }
 
-    private static ReplicaProposal ofResource(MetricSpec spec, MetricReading reading, ScaleTarget workload)
+    private static MetricReplicaProposal ofResource(MetricSpec spec, MetricReading reading, ScaleTarget workload)
             throws MetricUnavailableException {
         String resource = spec.getResource().getName();
         MetricTarget target = spec.getResource().getTarget();
@@ -42,7 +42,7 @@ final class MetricEvaluator {
         return proposal(demand, name(resource, " resource", target), status);
     }
 
-    private static ReplicaProposal ofContainer(MetricSpec spec, MetricReading reading, ScaleTarget workload)
+    private static MetricReplicaProposal ofContainer(MetricSpec spec, MetricReading reading, ScaleTarget workload)
             throws MetricUnavailableException {
         String resource = spec.getContainerResource().getName();
         String container = spec.getContainerResource().getContainer();
@@ -70,11 +70,11 @@ final class MetricEvaluator {
         // that no pod is ready yet comes before what their containers lack
         PodsByMetricState groups =
                 PodMetricReplicaCalculator.measured(workload, reading.pods(), resource.equals("cpu"));
-        UsageRatio gauge;
+        UsageRatioCalculator gauge;
         if (target.getAverageValue() != null) {
-            gauge = UsageRatio.average(MilliValue.of(target.getAverageValue()));
+            gauge = UsageRatioCalculator.average(MilliValue.of(target.getAverageValue()));
         } else if (target.getAverageUtilization() != null) {
-            gauge = UsageRatio.utilization(
+            gauge = UsageRatioCalculator.utilization(
                     target.getAverageUtilization(), PodResourceRequests.of(workload.pods(), resource, container));
         } else {
             throw noTarget();
@@ -92,14 +92,14 @@ final class MetricEvaluator {
         return new MetricUnavailableException("the metric has no valid target");
     }
 
-    private static ReplicaProposal ofPods(MetricSpec spec, MetricReading reading, ScaleTarget workload)
+    private static MetricReplicaProposal ofPods(MetricSpec spec, MetricReading reading, ScaleTarget workload)
             throws MetricUnavailableException {
         MetricTarget target = spec.getPods().getTarget();
         if (target.getAverageValue() == null) {
             throw noTarget();
         }
         PodMetricReplicaCalculator demand = PodMetricReplicaCalculator.of(
-                workload, reading.pods(), false, UsageRatio.average(MilliValue.of(target.getAverageValue())));
+                workload, reading.pods(), false, UsageRatioCalculator.average(MilliValue.of(target.getAverageValue())));
         MetricStatus status = status(spec)
                 .withNewPods()
                 .withMetric(spec.getPods().getMetric())
@@ -108,11 +108,11 @@ final class MetricEvaluator {
                 .endCurrent()
                 .endPods()
                 .build();
-        return new ReplicaProposal(
+        return new MetricReplicaProposal(
                 demand.replicas(), "pods metric " + spec.getPods().getMetric().getName(), status, Optional.empty());
     }
 
-    private static ReplicaProposal ofObject(MetricSpec spec, MetricReading reading, ScaleTarget workload)
+    private static MetricReplicaProposal ofObject(MetricSpec spec, MetricReading reading, ScaleTarget workload)
             throws MetricUnavailableException {
         MetricResult demand = total(spec.getObject().getTarget(), reading, workload);
         MetricStatus status = status(spec)
@@ -131,7 +131,7 @@ final class MetricEvaluator {
                 status);
     }
 
-    private static ReplicaProposal ofExternal(MetricSpec spec, MetricReading reading, ScaleTarget workload)
+    private static MetricReplicaProposal ofExternal(MetricSpec spec, MetricReading reading, ScaleTarget workload)
             throws MetricUnavailableException {
         MetricResult demand = total(spec.getExternal().getTarget(), reading, workload);
         MetricStatus status = status(spec)
@@ -174,7 +174,7 @@ final class MetricEvaluator {
         return new MetricStatusBuilder().withType(spec.getType());
     }
 
-    private static ReplicaProposal proposal(MetricResult demand, String metric, MetricStatus status) {
-        return new ReplicaProposal(demand.replicas, metric, status, Optional.empty());
+    private static MetricReplicaProposal proposal(MetricResult demand, String metric, MetricStatus status) {
+        return new MetricReplicaProposal(demand.replicas, metric, status, Optional.empty());
     }
 }

@@ -8,7 +8,7 @@ import java.util.Map;
  *
  * @param level where the use of the pods stands that are measured
  */
-record PodMetricReplicaCalculator(int replicas, UsageRatio.Level level) {
+record PodMetricReplicaCalculator(int replicas, UsageRatioCalculator.Level level) {
     /**
      * Pods of which nothing is known pull towards the present size: they are taken to use what they should if the others
      * suggest fewer pods, and nothing if the others suggest more.
@@ -16,7 +16,7 @@ record PodMetricReplicaCalculator(int replicas, UsageRatio.Level level) {
      * @param cpu whether CPU time is measured
      */
     static PodMetricReplicaCalculator of(
-            ScaleTarget workload, Map<String, PodMetric> samples, boolean cpu, UsageRatio gauge)
+            ScaleTarget workload, Map<String, PodMetric> samples, boolean cpu, UsageRatioCalculator gauge)
             throws MetricUnavailableException {
         return of(workload, measured(workload, samples, cpu), gauge);
     }
@@ -34,9 +34,9 @@ record PodMetricReplicaCalculator(int replicas, UsageRatio.Level level) {
         return groups;
     }
 
-    static PodMetricReplicaCalculator of(ScaleTarget workload, PodsByMetricState groups, UsageRatio gauge)
+    static PodMetricReplicaCalculator of(ScaleTarget workload, PodsByMetricState groups, UsageRatioCalculator gauge)
             throws MetricUnavailableException {
-        UsageRatio.Level level = gauge.level(groups.measured());
+        UsageRatioCalculator.Level level = gauge.level(groups.measured());
         double ratio = level.ratio();
         boolean more = ratio > 1;
         boolean fewer = ratio < 1;

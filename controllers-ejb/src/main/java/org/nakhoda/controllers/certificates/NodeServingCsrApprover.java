@@ -20,7 +20,7 @@ import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.controllers.context.ControllerContext;
 
 /**
- * Approves a node's request for the certificate of its agent, if the node asks for itself and {@link ServingCertificateNames} has no objection.
+ * Approves a node's request for the certificate of its agent, if the node asks for itself and {@link ServingCertificateNamePolicy} has no objection.
  * Kubernetes leaves this to people or to a further controller; without it nobody could read a new node's logs.
  */
 public final class NodeServingCsrApprover implements Reconciler<ObjectName> {
@@ -72,7 +72,7 @@ public final class NodeServingCsrApprover implements Reconciler<ObjectName> {
                 || !spec.getGroups().contains(Subject.NODES)) {
             return Result.done();
         }
-        Optional<String> objection = new ServingCertificateNames(
+        Optional<String> objection = new ServingCertificateNamePolicy(
                         nodes.all(), locations.masters(), locations.serviceRanges())
                 .objection(wanted.subject().nodeName().orElseThrow(), wanted.names());
         if (objection.isPresent()) {

@@ -35,7 +35,7 @@ import org.nakhoda.controllers.context.ControllerContext;
 import org.nakhoda.controllers.job.JobAccessors;
 import org.nakhoda.controllers.job.StatusExpectations;
 import org.nakhoda.controllers.pod.PodControl;
-import org.nakhoda.controllers.pod.PodOwners;
+import org.nakhoda.controllers.pod.PodOwnerLookup;
 
 /** Makes a Job whenever a CronJob is due, and clears away old ones. */
 public final class CronJobController implements Reconciler<ObjectName> {
@@ -72,7 +72,7 @@ public final class CronJobController implements Reconciler<ObjectName> {
                         "cronjob",
                         new CronJobController(cronJobs, jobs, client, context.events(client, ACCOUNT), context.clock()))
                 .fedBy(KeySource.of(cronJobs))
-                .fedBy(KeySource.of(jobs, job -> PodOwners.controllerName(job, "CronJob").stream()))
+                .fedBy(KeySource.of(jobs, job -> PodOwnerLookup.controllerName(job, "CronJob").stream()))
                 .build();
     }
 
@@ -89,7 +89,7 @@ public final class CronJobController implements Reconciler<ObjectName> {
         }
         List<Job> runs = jobs.controlledBy(cronJob);
         List<Job> strangers = runs.stream()
-                .filter(job -> !JobAccessors.isFinished(job) && !CronJobJobs.isActive(cronJob, job))
+                .filter(job -> !JobAccessors.isFinished(job) && !JobsOfCronJob.isActive(cronJob, job))
                 .toList();
         if (!strangers.isEmpty() && isLate(cronJob)) {
             // the cache is about to show that they are known
@@ -100,7 +100,7 @@ public final class CronJobController implements Reconciler<ObjectName> {
                 "UnexpectedJob",
                 "Saw a job that the controller did not create or forgot: "
                         + job.getMetadata().getName()));
-        CronJobJobs.forgotten(cronJob, runs).forEach(old -> delete(cronJob, old));
+        JobsOfCronJob.forgotten(cronJob, runs).forEach(old -> delete(cronJob, old));
         CronJobStatus status = observed(cronJob, runs);
         Result result = Result.done();
         KubernetesClientException refusal = null;
@@ -205,8 +205,8 @@ public final class CronJobController implements Reconciler<ObjectName> {
             active.clear();
         }
         CronJobStatusBuilder next = new CronJobStatusBuilder(status);
-        create(cronJob, CronJobJobs.job(cronJob, time))
-                .map(CronJobJobs::reference)
+        create(cronJob, JobsOfCronJob.job(cronJob, time))
+                .map(JobsOfCronJob::reference)
                 .ifPresent(run -> {
                     active.add(run);
                     next.withLastScheduleTime(Timestamps.time(time.toInstant()));

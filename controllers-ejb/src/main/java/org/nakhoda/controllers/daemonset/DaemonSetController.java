@@ -33,9 +33,9 @@ import org.nakhoda.client.write.StatusEquality;
 import org.nakhoda.controllers.context.ControllerContext;
 import org.nakhoda.controllers.pod.ControllerRefManager;
 import org.nakhoda.controllers.pod.PodControl;
-import org.nakhoda.controllers.pod.PodOwners;
+import org.nakhoda.controllers.pod.PodControlWithExpectations;
+import org.nakhoda.controllers.pod.PodOwnerLookup;
 import org.nakhoda.controllers.pod.PodStatusAccessors;
-import org.nakhoda.controllers.pod.TrackedPodControl;
 import org.nakhoda.controllers.revision.ControllerRevisionHistory;
 
 /** Keeps a pod of every DaemonSet on every node that fits. */
@@ -49,7 +49,7 @@ public final class DaemonSetController implements Reconciler<ObjectName> {
     private final KubernetesClient client;
     private final EventRecorder events;
     private final PodControl podControl;
-    private final TrackedPodControl writes;
+    private final PodControlWithExpectations writes;
     private final ControllerRevisionHistory history;
     private final FailedPodBackoff pace = new FailedPodBackoff();
     private final InstantSource clock;
@@ -60,7 +60,7 @@ public final class DaemonSetController implements Reconciler<ObjectName> {
             Lister<Pod> pods,
             Lister<Node> nodes,
             KubernetesClient client,
-            TrackedPodControl writes) {
+            PodControlWithExpectations writes) {
         this.sets = sets;
         this.pods = pods;
         this.nodes = nodes;
@@ -77,14 +77,14 @@ public final class DaemonSetController implements Reconciler<ObjectName> {
         var sets = context.informers().of(DaemonSet.class);
         var pods = context.informers().of(Pod.class);
         var nodes = context.informers().of(Node.class);
-        TrackedPodControl writes = new TrackedPodControl(pods, "DaemonSet", context.clock());
+        PodControlWithExpectations writes = new PodControlWithExpectations(pods, "DaemonSet", context.clock());
         return context.runner(
                         "daemonset",
                         new DaemonSetController(context, sets, pods, nodes, context.clientFor(ACCOUNT), writes))
                 .fedBy(KeySource.of(sets))
                 .fedBy(KeySource.lookedUp(context.informers().of(ControllerRevision.class)))
                 .fedBy(KeySource.of(nodes, node -> sets.stream().map(ObjectName::of)))
-                .fedBy(KeySource.of(pods, PodOwners.keys("DaemonSet", sets, set -> set.getSpec()
+                .fedBy(KeySource.of(pods, PodOwnerLookup.keys("DaemonSet", sets, set -> set.getSpec()
                         .getSelector())))
                 .workers(2)
                 .build();
@@ -113,12 +113,12 @@ public final class DaemonSetController implements Reconciler<ObjectName> {
                 .getLabels()
                 .get(DaemonSetPodFactory.HASH);
         Map<String, List<Pod>> byNode = byNode(set, selector);
-        List<DaemonSetNode> sites = nodes.all().stream()
-                .map(node -> DaemonSetNode.of(
+        List<DaemonSetNodeState> sites = nodes.all().stream()
+                .map(node -> DaemonSetNodeState.of(
                         set, node, byNode.getOrDefault(node.getMetadata().getName(), List.of())))
                 .toList();
         RollingUpdateBudget budget = RollingUpdateBudget.of(
-                set, (int) sites.stream().filter(DaemonSetNode::runs).count());
+                set, (int) sites.stream().filter(DaemonSetNodeState::runs).count());
         Instant now = clock.instant();
         Result result = Result.done();
         KubernetesClientException refusal = null;
@@ -160,8 +160,8 @@ public final class DaemonSetController implements Reconciler<ObjectName> {
         return result;
     }
 
-    private static List<Pod> strays(Map<String, List<Pod>> byNode, List<DaemonSetNode> sites) {
-        Set<String> names = sites.stream().map(DaemonSetNode::node).collect(Collectors.toSet());
+    private static List<Pod> strays(Map<String, List<Pod>> byNode, List<DaemonSetNodeState> sites) {
+        Set<String> names = sites.stream().map(DaemonSetNodeState::node).collect(Collectors.toSet());
         return byNode.entrySet().stream()
                 .filter(entry -> !names.contains(entry.getKey()))
                 .flatMap(entry -> entry.getValue().stream())
@@ -172,7 +172,7 @@ public final class DaemonSetController implements Reconciler<ObjectName> {
     private Result act(
             ObjectName key,
             DaemonSet set,
-            List<DaemonSetNode> sites,
+            List<DaemonSetNodeState> sites,
             List<Pod> strays,
             String hash,
             RollingUpdateBudget budget,

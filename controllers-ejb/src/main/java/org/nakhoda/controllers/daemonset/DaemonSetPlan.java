@@ -39,14 +39,14 @@ record DaemonSetPlan(List<String> create, List<Pod> delete) {
      * @param mayRetry whether the failed pod of this node may be replaced yet
      */
     static DaemonSetPlan upkeep(
-            List<DaemonSetNode> sites,
+            List<DaemonSetNodeState> sites,
             List<Pod> strays,
             String hash,
             RollingUpdateBudget budget,
             Predicate<String> mayRetry,
             Instant now) {
         DaemonSetPlan plan = new DaemonSetPlan();
-        for (DaemonSetNode site : sites) {
+        for (DaemonSetNodeState site : sites) {
             if (!site.stays()) {
                 plan.delete.addAll(site.present());
             } else if (site.pods().isEmpty()) {
@@ -66,7 +66,7 @@ record DaemonSetPlan(List<String> create, List<Pod> delete) {
     }
 
     /** One pod a node; two while a new one starts beside an old one. */
-    private void oneOrTwo(DaemonSetNode site, String hash, RollingUpdateBudget budget, Instant now) {
+    private void oneOrTwo(DaemonSetNodeState site, String hash, RollingUpdateBudget budget, Instant now) {
         List<Pod> alive = site.alive();
         if (budget.surge() == 0) {
             alive.stream().skip(1).forEach(delete::add);
@@ -92,12 +92,12 @@ record DaemonSetPlan(List<String> create, List<Pod> delete) {
     }
 
     /** Pods of a former template are replaced, those that are of no use first, and others as far as the budget goes. */
-    static DaemonSetPlan update(List<DaemonSetNode> sites, String hash, RollingUpdateBudget budget, Instant now) {
+    static DaemonSetPlan update(List<DaemonSetNodeState> sites, String hash, RollingUpdateBudget budget, Instant now) {
         return (budget.surge() == 0 ? replacing(sites, hash, budget, now) : surging(sites, hash, budget, now))
                 .limited();
     }
 
-    private static Optional<Pod> old(DaemonSetNode site, String hash) {
+    private static Optional<Pod> old(DaemonSetNodeState site, String hash) {
         List<Pod> present = site.present();
         return present.size() == 1 && !DaemonSetPodFactory.isOf(present.get(0), hash)
                 ? Optional.of(present.get(0))
@@ -105,11 +105,11 @@ record DaemonSetPlan(List<String> create, List<Pod> delete) {
     }
 
     private static DaemonSetPlan replacing(
-            List<DaemonSetNode> sites, String hash, RollingUpdateBudget budget, Instant now) {
+            List<DaemonSetNodeState> sites, String hash, RollingUpdateBudget budget, Instant now) {
         DaemonSetPlan plan = new DaemonSetPlan();
         List<Pod> working = new ArrayList<>();
         int unavailable = 0;
-        for (DaemonSetNode site : sites) {
+        for (DaemonSetNodeState site : sites) {
             if (site.pods().isEmpty()) {
                 continue;
             }
@@ -123,13 +123,13 @@ record DaemonSetPlan(List<String> create, List<Pod> delete) {
     }
 
     private static DaemonSetPlan surging(
-            List<DaemonSetNode> sites, String hash, RollingUpdateBudget budget, Instant now) {
+            List<DaemonSetNodeState> sites, String hash, RollingUpdateBudget budget, Instant now) {
         DaemonSetPlan plan = new DaemonSetPlan();
         List<String> working = new ArrayList<>();
         List<Pod> homeless = new ArrayList<>();
         int doubled = 0;
         int available = 0;
-        for (DaemonSetNode site : sites) {
+        for (DaemonSetNodeState site : sites) {
             boolean works = site.present().stream()
                     .anyMatch(pod -> PodStatusAccessors.isAvailable(pod, budget.minReady(), now));
             available += works ? 1 : 0;
@@ -143,7 +143,7 @@ record DaemonSetPlan(List<String> create, List<Pod> delete) {
         }
         working.stream().limit(Math.max(0, budget.surge() - doubled)).forEach(plan.create::add);
         // on nodes that take no new pod an old one goes when there are enough elsewhere
-        long wanted = sites.stream().filter(DaemonSetNode::runs).count();
+        long wanted = sites.stream().filter(DaemonSetNodeState::runs).count();
         homeless.stream().limit(Math.max(0, available - wanted)).forEach(plan.delete::add);
         return plan;
     }

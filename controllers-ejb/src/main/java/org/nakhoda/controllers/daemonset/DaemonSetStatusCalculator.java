@@ -14,8 +14,9 @@ final class DaemonSetStatusCalculator {
     private DaemonSetStatusCalculator() {}
 
     static DaemonSetStatus of(
-            DaemonSet set, List<DaemonSetNode> sites, String hash, RollingUpdateBudget budget, Instant now) {
-        List<DaemonSetNode> wanted = sites.stream().filter(DaemonSetNode::runs).toList();
+            DaemonSet set, List<DaemonSetNodeState> sites, String hash, RollingUpdateBudget budget, Instant now) {
+        List<DaemonSetNodeState> wanted =
+                sites.stream().filter(DaemonSetNodeState::runs).toList();
         List<Pod> pods =
                 wanted.stream().flatMap(site -> site.pods().stream().limit(1)).toList();
         int available = count(pods, pod -> PodStatusAccessors.isAvailable(pod, budget.minReady(), now));

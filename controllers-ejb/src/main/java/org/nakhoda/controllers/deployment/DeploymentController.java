@@ -28,7 +28,7 @@ import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.client.write.StatusEquality;
 import org.nakhoda.controllers.context.ControllerContext;
 import org.nakhoda.controllers.pod.ControllerRefManager;
-import org.nakhoda.controllers.pod.PodOwners;
+import org.nakhoda.controllers.pod.PodOwnerLookup;
 import org.nakhoda.controllers.pod.PodStatusAccessors;
 
 /** Brings each Deployment's ReplicaSets a step closer to its template and size. */
@@ -74,7 +74,7 @@ public final class DeploymentController implements Reconciler<ObjectName> {
     private static Function<ReplicaSet, Stream<ObjectName>> concerned(Lister<Deployment> deployments) {
         return set -> {
             if (OwnerReferences.controllerOf(set).isPresent()) {
-                return PodOwners.controllerName(set, "Deployment").stream();
+                return PodOwnerLookup.controllerName(set, "Deployment").stream();
             }
             var labels = set.getMetadata().getLabels();
             return labels == null
@@ -90,8 +90,8 @@ public final class DeploymentController implements Reconciler<ObjectName> {
     /** A Deployment that recreates must learn when its last old pod is gone; others follow their ReplicaSets. */
     private static Stream<ObjectName> waitingForLastPod(
             Pod pod, Lister<ReplicaSet> sets, Lister<Deployment> deployments) {
-        return PodOwners.controllerName(pod, "ReplicaSet").flatMap(sets::get).stream()
-                .flatMap(set -> PodOwners.controllerName(set, "Deployment").stream())
+        return PodOwnerLookup.controllerName(pod, "ReplicaSet").flatMap(sets::get).stream()
+                .flatMap(set -> PodOwnerLookup.controllerName(set, "Deployment").stream())
                 .filter(name -> deployments
                         .get(name)
                         .filter(d -> !ReplicaArithmetic.isRolling(d))
@@ -177,12 +177,12 @@ public final class DeploymentController implements Reconciler<ObjectName> {
         Deployment deployment = current.deployment();
         DeploymentReplicaSets generations = current.generations();
         ReplicaSet set = generations.current().orElseThrow();
-        int size = RollingUpdate.currentSize(deployment, generations.all(), ReplicaArithmetic.wanted(set));
+        int size = RollingUpdatePlanner.currentSize(deployment, generations.all(), ReplicaArithmetic.wanted(set));
         if (size != ReplicaArithmetic.wanted(set)) {
             ReplicaSet resized = writer.resize(deployment, new ReplicaSetResize(set, size));
             return rolloutStatus(deployment, generations.withCurrent(resized));
         }
-        List<ReplicaSetResize> shrinking = RollingUpdate.shrinkOld(deployment, generations);
+        List<ReplicaSetResize> shrinking = RollingUpdatePlanner.shrinkOld(deployment, generations);
         if (!shrinking.isEmpty()) {
             shrinking.forEach(step -> writer.resize(deployment, step));
             return rolloutStatus(deployment, generations);

@@ -171,7 +171,7 @@ final class ReplicaSetWriter {
                 .withOwnerReferences(OwnerReferences.controllerReference(deployment))
                 .endMetadata()
                 .withNewSpec()
-                .withReplicas(RollingUpdate.currentSize(deployment, generations.all(), 0))
+                .withReplicas(RollingUpdatePlanner.currentSize(deployment, generations.all(), 0))
                 .withMinReadySeconds(deployment.getSpec().getMinReadySeconds())
                 .withSelector(selector)
                 .withTemplate(new PodTemplateSpecBuilder(template)

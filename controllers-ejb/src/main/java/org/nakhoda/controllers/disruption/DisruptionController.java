@@ -111,8 +111,8 @@ public final class DisruptionController implements Reconciler<ObjectName> {
         Instant now = clock.instant();
         PodDisruptionBudgetStatus status;
         try {
-            status = DisruptionBudgetStatus.of(budget, selected, expected(budget, selected), now);
-            DisruptionBudgetStatus.stayed(budget, selected, now)
+            status = DisruptionBudgetStatusCalculator.of(budget, selected, expected(budget, selected), now);
+            DisruptionBudgetStatusCalculator.stayed(budget, selected, now)
                     .forEach(pod -> events.warning(
                             pod, "NotDeleted", "Pod was expected by PDB " + key + " to be deleted but it wasn't"));
         } catch (ExpectedPodCount.UnknownCountException e) {
@@ -120,7 +120,7 @@ public final class DisruptionController implements Reconciler<ObjectName> {
                     budget,
                     "CalculateExpectedPodCountFailed",
                     "Failed to calculate the number of expected pods: " + e.getMessage());
-            status = DisruptionBudgetStatus.unknown(budget, e.getMessage(), now);
+            status = DisruptionBudgetStatusCalculator.unknown(budget, e.getMessage(), now);
         }
         if (!StatusEquality.areEqual(client, status, budget.getStatus())) {
             client.resource(new PodDisruptionBudgetBuilder(budget)
@@ -128,7 +128,7 @@ public final class DisruptionController implements Reconciler<ObjectName> {
                             .build())
                     .updateStatus();
         }
-        return DisruptionBudgetStatus.untilRecount(status, now)
+        return DisruptionBudgetStatusCalculator.untilRecount(status, now)
                 .map(Result::after)
                 .orElse(Result.done());
     }
@@ -160,7 +160,7 @@ public final class DisruptionController implements Reconciler<ObjectName> {
     }
 
     private int expected(PodDisruptionBudget budget, List<Pod> selected) throws ExpectedPodCount.UnknownCountException {
-        if (!DisruptionBudgetStatus.isShare(budget)) {
+        if (!DisruptionBudgetStatusCalculator.isShare(budget)) {
             return selected.size();
         }
         int sum = wanted.of(selected);

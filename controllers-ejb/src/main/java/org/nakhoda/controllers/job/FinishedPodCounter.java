@@ -29,7 +29,7 @@ record FinishedPodCounter(
         int failed,
         Set<String> uncountedSucceeded,
         Set<String> uncountedFailed,
-        IndexSet completedIndexes,
+        CompletionIndexSet completedIndexes,
         IndexFailures indexFailures,
         List<Pod> release,
         DeferredCounts later) {
@@ -72,13 +72,13 @@ record FinishedPodCounter(
         int failed = JobAccessors.orZero(status.getFailed()) + removeAbsent(failedUids, trackedUids);
         boolean indexed = JobAccessors.isIndexed(job);
         int indexes = indexed ? job.getSpec().getCompletions() : 0;
-        IndexSet before = IndexSet.parse(status.getCompletedIndexes(), indexes);
-        IndexSet completed = before.with(tracked.stream()
+        CompletionIndexSet before = CompletionIndexSet.parse(status.getCompletedIndexes(), indexes);
+        CompletionIndexSet completed = before.with(tracked.stream()
                 .filter(JobAccessors::hasSucceeded)
                 .flatMapToInt(pod -> JobAccessors.validIndex(job, pod).stream())
                 .toArray());
-        IndexFailures failures =
-                IndexFailures.of(job, pods, tracked, completed, IndexSet.parse(status.getFailedIndexes(), indexes));
+        IndexFailures failures = IndexFailures.of(
+                job, pods, tracked, completed, CompletionIndexSet.parse(status.getFailedIndexes(), indexes));
         List<Pod> release = new ArrayList<>();
         int[] later = new int[PodOutcome.values().length];
         int newIndexes = 0;
@@ -149,7 +149,7 @@ record FinishedPodCounter(
     }
 
     /** The indexes that are not tried again. */
-    IndexSet failedIndexes() {
+    CompletionIndexSet failedIndexes() {
         return indexFailures.hopeless();
     }
 

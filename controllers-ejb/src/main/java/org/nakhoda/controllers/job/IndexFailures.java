@@ -17,7 +17,7 @@ import org.nakhoda.controllers.pod.PodStatusAccessors;
  * @param hopeless the indexes for which there is no further attempt
  * @param held the last failed pod of each index that waits for its next one
  */
-record IndexFailures(Job job, IndexSet hopeless, Map<Integer, Pod> held) {
+record IndexFailures(Job job, CompletionIndexSet hopeless, Map<Integer, Pod> held) {
     static final String COUNT = "batch.kubernetes.io/job-index-failure-count";
 
     /** How many failures the Job's policy has forgiven; the pauses between attempts grow with them all the same. */
@@ -34,7 +34,8 @@ record IndexFailures(Job job, IndexSet hopeless, Map<Integer, Pod> held) {
      * @param completed the indexes that are done
      * @param known the indexes that are known to have failed
      */
-    static IndexFailures of(Job job, List<Pod> pods, List<Pod> tracked, IndexSet completed, IndexSet known) {
+    static IndexFailures of(
+            Job job, List<Pod> pods, List<Pod> tracked, CompletionIndexSet completed, CompletionIndexSet known) {
         if (!areCounted(job)) {
             return new IndexFailures(job, known, Map.of());
         }
@@ -42,11 +43,11 @@ record IndexFailures(Job job, IndexSet hopeless, Map<Integer, Pod> held) {
                 .filter(pod -> JobAccessors.hasFailed(job, pod))
                 .filter(pod -> JobAccessors.validIndex(job, pod).isPresent())
                 .toList();
-        IndexSet hopeless = known.with(failed.stream()
+        CompletionIndexSet hopeless = known.with(failed.stream()
                 .filter(pod -> isLast(job, pod))
                 .mapToInt(pod -> index(job, pod))
                 .toArray());
-        IndexSet settled = hopeless.with(pods.stream()
+        CompletionIndexSet settled = hopeless.with(pods.stream()
                 .filter(PodStatusAccessors::isActive)
                 .flatMapToInt(pod -> JobAccessors.validIndex(job, pod).stream())
                 .toArray());

@@ -35,9 +35,9 @@ import org.nakhoda.client.write.StatusEquality;
 import org.nakhoda.controllers.context.ControllerContext;
 import org.nakhoda.controllers.pod.ControllerRefManager;
 import org.nakhoda.controllers.pod.PodControl;
-import org.nakhoda.controllers.pod.PodOwners;
+import org.nakhoda.controllers.pod.PodControlWithExpectations;
+import org.nakhoda.controllers.pod.PodOwnerLookup;
 import org.nakhoda.controllers.pod.PodStatusAccessors;
-import org.nakhoda.controllers.pod.TrackedPodControl;
 
 /** Runs each Job's pods until enough have ended well or too many have not. */
 public final class JobController implements Reconciler<ObjectName> {
@@ -57,7 +57,7 @@ public final class JobController implements Reconciler<ObjectName> {
     private final KubernetesClient client;
     private final PodControl podControl;
     private final EventRecorder events;
-    private final TrackedPodControl writes;
+    private final PodControlWithExpectations writes;
     private final Set<String> released;
     private final JobFailureBackoff setbacks = new JobFailureBackoff();
     private final StatusExpectations statuses = new StatusExpectations();
@@ -69,7 +69,7 @@ public final class JobController implements Reconciler<ObjectName> {
             Lister<Pod> pods,
             KubernetesClient client,
             EventRecorder events,
-            TrackedPodControl writes,
+            PodControlWithExpectations writes,
             Set<String> released,
             InstantSource clock) {
         this.jobs = jobs;
@@ -85,15 +85,15 @@ public final class JobController implements Reconciler<ObjectName> {
     public static ControllerRunner<ObjectName> runner(ControllerContext context) {
         Informer<Job> jobs = context.informers().of(Job.class);
         Informer<Pod> pods = context.informers().of(Pod.class);
-        TrackedPodControl writes = new TrackedPodControl(pods, "Job", context.clock());
+        PodControlWithExpectations writes = new PodControlWithExpectations(pods, "Job", context.clock());
         Set<String> released = ConcurrentHashMap.newKeySet();
         pods.onChange(change -> observe(change, released));
         KubernetesClient client = context.clientFor(ACCOUNT);
         EventRecorder events = context.events(client, ACCOUNT);
         return context.runner("job", new JobController(jobs, pods, client, events, writes, released, context.clock()))
                 .fedBy(KeySource.of(jobs))
-                .fedBy(KeySource.of(
-                        pods, PodOwners.keys("Job", jobs, job -> job.getSpec().getSelector())))
+                .fedBy(KeySource.of(pods, PodOwnerLookup.keys("Job", jobs, job -> job.getSpec()
+                        .getSelector())))
                 .build();
     }
 
@@ -185,7 +185,7 @@ public final class JobController implements Reconciler<ObjectName> {
                 .count();
         FinishedPodCounter counters =
                 FinishedPodCounter.of(job, all, released, FinishedPodCounter.ActivePodHandling.KEPT);
-        Optional<JobCompletion> end = JobCompletion.of(job, all, counters, now);
+        Optional<JobFinishReason> end = JobFinishReason.of(job, all, counters, now);
         if (end.isPresent()) {
             writes.delete(key, active, pod -> podControl.delete(job, pod));
             FinishedPodCounter last = FinishedPodCounter.of(
@@ -204,7 +204,7 @@ public final class JobController implements Reconciler<ObjectName> {
             count(key, job, last, PodCounts.of(active, terminating), end);
             return untilDeadline(job, now);
         }
-        JobPlan plan = JobPlan.of(job, all, counters, setbacks.pause(job, all, now), now);
+        JobPodCountPlan plan = JobPodCountPlan.of(job, all, counters, setbacks.pause(job, all, now), now);
         List<KubernetesClientException> refusals = new ArrayList<>();
         PodCounts podCounts = carryOut(key, job, active, terminating, counters, plan, refusals);
         Job told = suspended(job);
@@ -218,7 +218,7 @@ public final class JobController implements Reconciler<ObjectName> {
     }
 
     private static Result untilDeadline(Job job, Instant now) {
-        return JobCompletion.deadline(job)
+        return JobFinishReason.deadline(job)
                 .map(due -> Result.after(Duration.between(now, due)))
                 .orElse(Result.done());
     }
@@ -229,7 +229,7 @@ public final class JobController implements Reconciler<ObjectName> {
             List<Pod> active,
             int terminating,
             FinishedPodCounter counters,
-            JobPlan plan,
+            JobPodCountPlan plan,
             List<KubernetesClientException> refusals) {
         if (!plan.delete().isEmpty()) {
             // without its finalizer a pod is not counted: that it goes is not its failure
@@ -265,7 +265,7 @@ public final class JobController implements Reconciler<ObjectName> {
 
     /** Writes down who has ended, lets them go, and makes them numbers; and the Job's end when all are counted. */
     private void count(
-            ObjectName key, Job job, FinishedPodCounter counters, PodCounts podCounts, Optional<JobCompletion> end) {
+            ObjectName key, Job job, FinishedPodCounter counters, PodCounts podCounts, Optional<JobFinishReason> end) {
         Job noted = writeStatus(key, job, status(job, counters, podCounts, end, false));
         release(counters.release());
         FinishedPodCounter counted =
@@ -281,7 +281,7 @@ public final class JobController implements Reconciler<ObjectName> {
         }
     }
 
-    private void tell(Job job, JobCompletion end) {
+    private void tell(Job job, JobFinishReason end) {
         if (!end.complete()) {
             events.warning(job, end.reason(), end.message());
             return;
@@ -295,12 +295,12 @@ public final class JobController implements Reconciler<ObjectName> {
     }
 
     private JobStatus status(
-            Job job, FinishedPodCounter counters, PodCounts podCounts, Optional<JobCompletion> end, boolean over) {
+            Job job, FinishedPodCounter counters, PodCounts podCounts, Optional<JobFinishReason> end, boolean over) {
         Instant now = clock.instant();
         JobStatus former = JobAccessors.status(job);
         List<JobCondition> conditions = former.getConditions();
         if (end.isPresent()) {
-            JobCompletion outcome = end.get();
+            JobFinishReason outcome = end.get();
             conditions = settle(conditions, outcome.interimType(), outcome, now);
             if (over) {
                 conditions = settle(conditions, outcome.finalType(), outcome, now);
@@ -331,7 +331,7 @@ public final class JobController implements Reconciler<ObjectName> {
     }
 
     private static List<JobCondition> settle(
-            List<JobCondition> conditions, String type, JobCompletion end, Instant now) {
+            List<JobCondition> conditions, String type, JobFinishReason end, Instant now) {
         return JobAccessors.CONDITIONS.is(conditions, type, ConditionAccessor.TRUE)
                 ? conditions
                 : JobAccessors.CONDITIONS.with(

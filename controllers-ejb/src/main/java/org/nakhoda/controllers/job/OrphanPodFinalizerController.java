@@ -18,7 +18,7 @@ import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.client.write.SafeReferenceLookup;
 import org.nakhoda.controllers.context.ControllerContext;
-import org.nakhoda.controllers.pod.PodOwners;
+import org.nakhoda.controllers.pod.PodOwnerLookup;
 
 /** Takes the Jobs' finalizer from pods that no Job will count any more: they, and their namespace, could never go. */
 public final class OrphanPodFinalizerController implements Reconciler<ObjectName> {
@@ -59,7 +59,7 @@ public final class OrphanPodFinalizerController implements Reconciler<ObjectName
     private boolean belongs(Pod pod) {
         Optional<OwnerReference> controller = OwnerReferences.controllerOf(pod);
         if (controller.isPresent()) {
-            Optional<ObjectName> owner = PodOwners.controllerName(pod, "Job")
+            Optional<ObjectName> owner = PodOwnerLookup.controllerName(pod, "Job")
                     .filter(job -> JOBS.equals(controller.get().getApiVersion()));
             // others may count their pods in the same way, and the cache may not have the Job yet
             return owner.isEmpty()

@@ -19,13 +19,13 @@ final class PodFailurePolicyMatcher {
     private record Match(PodFailurePolicyRule rule, String message) {}
 
     /** The end of the Job, if one of its failed pods is one that a rule wants to end it. */
-    static Optional<JobCompletion> failJob(Job job, List<Pod> pods) {
+    static Optional<JobFinishReason> failJob(Job job, List<Pod> pods) {
         return pods.stream()
                 .filter(PodStatusAccessors::isFailed)
                 .flatMap(pod -> match(job, pod).stream())
                 .filter(match -> "FailJob".equals(match.rule.getAction()))
                 .findFirst()
-                .map(match -> new JobCompletion(false, "PodFailurePolicy", match.message));
+                .map(match -> new JobFinishReason(false, "PodFailurePolicy", match.message));
     }
 
     /** Whether a failed pod is one that does not count. */

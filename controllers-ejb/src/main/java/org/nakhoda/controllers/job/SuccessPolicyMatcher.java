@@ -9,23 +9,23 @@ import java.util.Optional;
 final class SuccessPolicyMatcher {
     private SuccessPolicyMatcher() {}
 
-    static Optional<JobCompletion> met(Job job, IndexSet completed) {
+    static Optional<JobFinishReason> met(Job job, CompletionIndexSet completed) {
         if (job.getSpec().getSuccessPolicy() == null || completed.size() == 0) {
             return Optional.empty();
         }
         List<SuccessPolicyRule> rules = job.getSpec().getSuccessPolicy().getRules();
         for (int i = 0; i < rules.size(); i++) {
             if (isMet(rules.get(i), completed, job.getSpec().getCompletions())) {
-                return Optional.of(new JobCompletion(true, "SuccessPolicy", "Matched rules at index " + i));
+                return Optional.of(new JobFinishReason(true, "SuccessPolicy", "Matched rules at index " + i));
             }
         }
         return Optional.empty();
     }
 
-    private static boolean isMet(SuccessPolicyRule rule, IndexSet completed, int completions) {
-        IndexSet named = rule.getSucceededIndexes() == null
-                ? IndexSet.parse("0-" + (completions - 1), completions)
-                : IndexSet.parse(rule.getSucceededIndexes(), completions);
+    private static boolean isMet(SuccessPolicyRule rule, CompletionIndexSet completed, int completions) {
+        CompletionIndexSet named = rule.getSucceededIndexes() == null
+                ? CompletionIndexSet.parse("0-" + (completions - 1), completions)
+                : CompletionIndexSet.parse(rule.getSucceededIndexes(), completions);
         int wanted = rule.getSucceededCount() == null ? named.size() : rule.getSucceededCount();
         return completed.and(named).size() >= wanted;
     }

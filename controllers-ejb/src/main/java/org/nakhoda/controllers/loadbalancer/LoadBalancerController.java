@@ -49,7 +49,7 @@ public final class LoadBalancerController implements Reconciler<ObjectName> {
     private final KubernetesClient client;
     private final EventRecorder events;
     private final LoadBalancerAddressPlan plan;
-    private final PortsInUse portsInUse;
+    private final ReservedNodePorts portsInUse;
     private final Map<ObjectName, Assignment> given = new HashMap<>();
 
     private LoadBalancerController(
@@ -59,7 +59,7 @@ public final class LoadBalancerController implements Reconciler<ObjectName> {
             KubernetesClient client,
             EventRecorder events,
             LoadBalancerAddressPlan plan,
-            PortsInUse portsInUse) {
+            ReservedNodePorts portsInUse) {
         this.services = services;
         this.nodes = nodes;
         this.slices = slices;
@@ -92,13 +92,13 @@ public final class LoadBalancerController implements Reconciler<ObjectName> {
                                 client,
                                 context.events(client, "service-controller"),
                                 new LoadBalancerAddressPlan(balancers),
-                                new PortsInUse(services, pods)))
+                                new ReservedNodePorts(services, pods)))
                 .workers(1)
                 .fedBy(KeySource.of(
                         services,
                         service -> Stream.concat(Stream.of(ObjectName.of(service)), waiting(service, services))))
-                .fedBy(KeySource.of(services, service -> wanting(PortsInUse.nodePorts(service), services)))
-                .fedBy(KeySource.of(pods, pod -> wanting(PortsInUse.hostPorts(pod), services)))
+                .fedBy(KeySource.of(services, service -> wanting(ReservedNodePorts.nodePorts(service), services)))
+                .fedBy(KeySource.of(pods, pod -> wanting(ReservedNodePorts.hostPorts(pod), services)))
                 .fedBy(KeySource.of(nodes, node -> balanced(services).map(ObjectName::of)))
                 .fedBy(KeySource.of(slices, LoadBalancerController::service))
                 .build();

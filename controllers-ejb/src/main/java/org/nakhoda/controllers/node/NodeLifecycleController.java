@@ -100,8 +100,8 @@ public final class NodeLifecycleController implements Reconciler<ObjectName> {
         Instant now = clock.instant();
         Instant deadline = heartbeat(key, node, now).seen.plus(GRACE);
         boolean overdue = !now.isBefore(deadline);
-        List<NodeCondition> before = NodeHealthPlan.conditions(node);
-        List<NodeCondition> conditions = overdue ? NodeHealthPlan.silent(before, now) : before;
+        List<NodeCondition> before = NodeConditionAndTaintPlan.conditions(node);
+        List<NodeCondition> conditions = overdue ? NodeConditionAndTaintPlan.silent(before, now) : before;
         if (!conditions.equals(before)) {
             node = client.resource(new NodeBuilder(node)
                             .editOrNewStatus()
@@ -112,7 +112,7 @@ public final class NodeLifecycleController implements Reconciler<ObjectName> {
             events.normal(node, "NodeNotReady", "Node " + key.name() + " status is now: NodeNotReady");
         }
         Duration recheck = taint(node, conditions, now);
-        if (!NodeHealthPlan.ready(conditions).equals(ConditionAccessor.TRUE)) {
+        if (!NodeConditionAndTaintPlan.ready(conditions).equals(ConditionAccessor.TRUE)) {
             markPodsNotReady(key.name(), now);
         }
         nextChecks.put(key, overdue ? now.plus(recheck) : deadline);
@@ -125,8 +125,8 @@ public final class NodeLifecycleController implements Reconciler<ObjectName> {
                         ? null
                         : String.valueOf(lease.getSpec().getRenewTime()))
                 .orElse("none");
-        String reported = NodeHealthPlan.CONDITIONS
-                .find(NodeHealthPlan.conditions(node), NodeHealthPlan.READY)
+        String reported = NodeConditionAndTaintPlan.CONDITIONS
+                .find(NodeConditionAndTaintPlan.conditions(node), NodeConditionAndTaintPlan.READY)
                 .map(NodeCondition::getLastHeartbeatTime)
                 .orElse("");
         String timestamps = renewed + " " + reported;
@@ -139,9 +139,9 @@ public final class NodeLifecycleController implements Reconciler<ObjectName> {
     /** @return when to check the node again if it sends no heartbeat */
     private Duration taint(Node node, List<NodeCondition> conditions, Instant now) {
         List<Taint> before = node.getSpec() == null ? List.of() : node.getSpec().getTaints();
-        boolean ready = NodeHealthPlan.ready(conditions).equals(ConditionAccessor.TRUE);
+        boolean ready = NodeConditionAndTaintPlan.ready(conditions).equals(ConditionAccessor.TRUE);
         boolean mayEvict = !ready && claimEviction(before, conditions, now);
-        List<Taint> after = NodeHealthPlan.taints(node, conditions, mayEvict, now);
+        List<Taint> after = NodeConditionAndTaintPlan.taints(node, conditions, mayEvict, now);
         if (!after.equals(before)) {
             client.resource(new NodeBuilder(node)
                             .editOrNewSpec()
@@ -154,16 +154,16 @@ public final class NodeLifecycleController implements Reconciler<ObjectName> {
     }
 
     private boolean claimEviction(List<Taint> taints, List<NodeCondition> conditions, Instant now) {
-        String taintKey = NodeHealthPlan.ready(conditions).equals(ConditionAccessor.FALSE)
-                ? NodeHealthPlan.NOT_READY
-                : NodeHealthPlan.UNREACHABLE;
-        if (NodeHealthPlan.has(taints, taintKey, NodeHealthPlan.NO_EXECUTE)) {
+        String taintKey = NodeConditionAndTaintPlan.ready(conditions).equals(ConditionAccessor.FALSE)
+                ? NodeConditionAndTaintPlan.NOT_READY
+                : NodeConditionAndTaintPlan.UNREACHABLE;
+        if (NodeConditionAndTaintPlan.has(taints, taintKey, NodeConditionAndTaintPlan.NO_EXECUTE)) {
             return true;
         }
         List<Node> all = nodes.all();
         int notReady = (int) all.stream()
-                .filter(other ->
-                        !NodeHealthPlan.ready(NodeHealthPlan.conditions(other)).equals(ConditionAccessor.TRUE))
+                .filter(other -> !NodeConditionAndTaintPlan.ready(NodeConditionAndTaintPlan.conditions(other))
+                        .equals(ConditionAccessor.TRUE))
                 .count();
         Instant last = lastEviction.get();
         return EvictionRateLimiter.allows(all.size(), notReady, last, now) && lastEviction.compareAndSet(last, now);

@@ -42,7 +42,7 @@ public final class NodeTtlController implements Reconciler<ObjectName> {
         if (node.isPresent()) {
             Map<String, String> annotations = node.get().getMetadata().getAnnotations();
             String present = annotations == null ? null : annotations.get(ANNOTATION);
-            String wanted = NodeTtl.seconds(nodes.size(), present);
+            String wanted = CacheTtlByClusterSize.seconds(nodes.size(), present);
             if (!wanted.equals(present)) {
                 MergePatch.of(node.get())
                         .metadata(metadata -> metadata.putObject("annotations").put(ANNOTATION, wanted))

@@ -25,9 +25,9 @@ import org.nakhoda.client.write.StatusEquality;
 import org.nakhoda.controllers.context.ControllerContext;
 import org.nakhoda.controllers.pod.ControllerRefManager;
 import org.nakhoda.controllers.pod.PodControl;
-import org.nakhoda.controllers.pod.PodOwners;
+import org.nakhoda.controllers.pod.PodControlWithExpectations;
+import org.nakhoda.controllers.pod.PodOwnerLookup;
 import org.nakhoda.controllers.pod.PodStatusAccessors;
-import org.nakhoda.controllers.pod.TrackedPodControl;
 
 /** Keeps every ReplicaSet at its number of replicas, and every ReplicationController, which is the same in an older form. */
 public final class ReplicaSetController<T extends HasMetadata> implements Reconciler<ObjectName> {
@@ -36,7 +36,7 @@ public final class ReplicaSetController<T extends HasMetadata> implements Reconc
     private final Lister<Pod> pods;
     private final KubernetesClient client;
     private final PodControl podControl;
-    private final TrackedPodControl writes;
+    private final PodControlWithExpectations writes;
     private final InstantSource clock;
 
     private ReplicaSetController(
@@ -45,7 +45,7 @@ public final class ReplicaSetController<T extends HasMetadata> implements Reconc
             Lister<Pod> pods,
             KubernetesClient client,
             PodControl podControl,
-            TrackedPodControl writes,
+            PodControlWithExpectations writes,
             InstantSource clock) {
         this.kind = kind;
         this.sets = sets;
@@ -72,11 +72,11 @@ public final class ReplicaSetController<T extends HasMetadata> implements Reconc
                 pods,
                 client,
                 new PodControl(client, context.events(client, kind.account())),
-                new TrackedPodControl(pods, kind.name(), context.clock()),
+                new PodControlWithExpectations(pods, kind.name(), context.clock()),
                 context.clock());
         return context.runner(kind.queue(), controller)
                 .fedBy(KeySource.of(sets))
-                .fedBy(KeySource.of(pods, PodOwners.keys(kind.name(), sets, set -> kind.toSet()
+                .fedBy(KeySource.of(pods, PodOwnerLookup.keys(kind.name(), sets, set -> kind.toSet()
                         .apply(set)
                         .getSpec()
                         .getSelector())))

@@ -31,7 +31,7 @@ import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.controllers.context.ControllerContext;
 import org.nakhoda.controllers.pod.PodControl;
-import org.nakhoda.controllers.pod.PodOwners;
+import org.nakhoda.controllers.pod.PodOwnerLookup;
 import org.nakhoda.controllers.pod.PodStatusAccessors;
 
 /**
@@ -74,7 +74,7 @@ public final class ResourceClaimController implements Reconciler<ObjectName> {
                 .toList());
         claims.onChange(change -> {
             if (change.isAddition()) {
-                PodOwners.controllerName(change.latest(), "Pod").ifPresent(unseen::creationObserved);
+                PodOwnerLookup.controllerName(change.latest(), "Pod").ifPresent(unseen::creationObserved);
             }
         });
     }
@@ -92,7 +92,7 @@ public final class ResourceClaimController implements Reconciler<ObjectName> {
                 .fedBy(KeySource.of(
                         claims,
                         claim -> Stream.concat(
-                                PodOwners.controllerName(claim, "Pod").stream(),
+                                PodOwnerLookup.controllerName(claim, "Pod").stream(),
                                 pods.indexed(BY_CLAIM, ObjectName.of(claim).toString()).stream()
                                         .map(ObjectName::of))))
                 .fedBy(KeySource.of(

@@ -57,7 +57,7 @@ final class QuotaUsageCalculator {
 
     /** What a namespace uses of what the quota bounds; zero is said where nothing is used. */
     ResourceList of(Quota quota, String namespace, List<ServedResource> resources, Instant now) {
-        RelatedObjects related = new ApiRelatedObjects(objects);
+        RelatedObjects related = new ApiRelatedObjectReader(objects);
         Map<String, Quantity> zeros = new HashMap<>();
         ResourceList used = ResourceList.EMPTY;
         for (ServedResource resource : resources) {

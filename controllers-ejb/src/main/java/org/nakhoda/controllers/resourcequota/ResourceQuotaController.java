@@ -47,7 +47,7 @@ public final class ResourceQuotaController implements Reconciler<ObjectName>, Au
         this.replenishment = new QuotaReplenishment(context.informers(), client, context.executor());
         this.runner = context.runner("resourcequota", this)
                 .workers(2)
-                .fedBy(new QuotaChanges(context.informers().of(ResourceQuota.class)))
+                .fedBy(new ChangedQuotaKeySource(context.informers().of(ResourceQuota.class)))
                 .fedBy(replenishment)
                 .build();
     }

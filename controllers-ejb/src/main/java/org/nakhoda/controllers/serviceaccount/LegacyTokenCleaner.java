@@ -104,8 +104,8 @@ public final class LegacyTokenCleaner implements Reconciler<ObjectName> {
     private boolean isInUse(Secret secret) {
         return pods.inNamespace(secret.getMetadata().getNamespace()).stream()
                 .map(pod -> client.getKubernetesSerialization().convertValue(pod.getSpec(), Map.class))
-                .anyMatch(spec ->
-                        SecretsInUse.of(spec).contains(secret.getMetadata().getName()));
+                .anyMatch(spec -> SecretsReferencedByPods.of(spec)
+                        .contains(secret.getMetadata().getName()));
     }
 
     private boolean isTracked(Instant now) {

@@ -34,9 +34,9 @@ import org.nakhoda.client.write.WriteErrors;
 import org.nakhoda.controllers.context.ControllerContext;
 import org.nakhoda.controllers.pod.ControllerRefManager;
 import org.nakhoda.controllers.pod.PodControl;
-import org.nakhoda.controllers.pod.PodOwners;
+import org.nakhoda.controllers.pod.PodControlWithExpectations;
+import org.nakhoda.controllers.pod.PodOwnerLookup;
 import org.nakhoda.controllers.pod.PodStatusAccessors;
-import org.nakhoda.controllers.pod.TrackedPodControl;
 import org.nakhoda.controllers.revision.ControllerRevisionHistory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -56,7 +56,7 @@ public final class StatefulSetController implements Reconciler<ObjectName> {
     private final EventRecorder events;
     private final StatefulSetClaims claims;
     private final ControllerRevisionHistory history;
-    private final TrackedPodControl writes;
+    private final PodControlWithExpectations writes;
     private final InstantSource clock;
 
     private StatefulSetController(
@@ -64,7 +64,7 @@ public final class StatefulSetController implements Reconciler<ObjectName> {
             Lister<StatefulSet> sets,
             Lister<Pod> pods,
             KubernetesClient client,
-            TrackedPodControl writes) {
+            PodControlWithExpectations writes) {
         this.sets = sets;
         this.pods = pods;
         this.client = client;
@@ -79,14 +79,14 @@ public final class StatefulSetController implements Reconciler<ObjectName> {
     public static ControllerRunner<ObjectName> runner(ControllerContext context) {
         var sets = context.informers().of(StatefulSet.class);
         var pods = context.informers().of(Pod.class);
-        TrackedPodControl writes = new TrackedPodControl(pods, "StatefulSet", context.clock());
+        PodControlWithExpectations writes = new PodControlWithExpectations(pods, "StatefulSet", context.clock());
         return context.runner(
                         "statefulset",
                         new StatefulSetController(context, sets, pods, context.clientFor(ACCOUNT), writes))
                 .fedBy(KeySource.of(sets))
                 .fedBy(KeySource.lookedUp(context.informers().of(ControllerRevision.class)))
                 .fedBy(KeySource.lookedUp(context.informers().of(PersistentVolumeClaim.class)))
-                .fedBy(KeySource.of(pods, PodOwners.keys("StatefulSet", sets, set -> set.getSpec()
+                .fedBy(KeySource.of(pods, PodOwnerLookup.keys("StatefulSet", sets, set -> set.getSpec()
                         .getSelector())))
                 .build();
     }

@@ -116,18 +116,19 @@ public final class PersistentVolumeClaimController implements Reconciler<ObjectN
             return Result.done();
         }
         PersistentVolumeClaim claim = found.get();
-        ClaimStep step = new ClaimPlan(candidates(claim), classes.all(), selected(claim), unplaced(key)).next(claim);
-        if (step instanceof ClaimStep.Bind bind) {
+        ClaimBindingStep step =
+                new ClaimBindingPlanner(candidates(claim), classes.all(), selected(claim), unplaced(key)).next(claim);
+        if (step instanceof ClaimBindingStep.Bind bind) {
             binding.complete(claim, bind.volume());
-        } else if (step instanceof ClaimStep.MarkLost lose) {
+        } else if (step instanceof ClaimBindingStep.MarkLost lose) {
             lose(claim, lose);
-        } else if (step instanceof ClaimStep.AssignDefaultClass take) {
+        } else if (step instanceof ClaimBindingStep.AssignDefaultClass take) {
             binding.setClass(claim, take.name());
-        } else if (step instanceof ClaimStep.Provision make) {
+        } else if (step instanceof ClaimBindingStep.Provision make) {
             make(claim, make.volume());
-        } else if (step instanceof ClaimStep.Unselect) {
+        } else if (step instanceof ClaimBindingStep.Unselect) {
             binding.unselect(claim);
-        } else if (step instanceof ClaimStep.RequestExternalProvisioning ask) {
+        } else if (step instanceof ClaimBindingStep.RequestExternalProvisioning ask) {
             PersistentVolumeClaim asked = binding.ask(claim, ask.provisioner());
             events.normal(
                     claim,
@@ -136,7 +137,7 @@ public final class PersistentVolumeClaimController implements Reconciler<ObjectN
                             + "' or manually by the system administrator. If volume creation is delayed, please verify"
                             + " that the provisioner is running and correctly registered.");
             writePhase(asked, "Pending");
-        } else if (step instanceof ClaimStep.Wait wait) {
+        } else if (step instanceof ClaimBindingStep.Wait wait) {
             events.record(EventRecorder.reference(claim), wait.type(), wait.reason(), wait.message());
             writePhase(claim, "Pending");
         }
@@ -144,7 +145,7 @@ public final class PersistentVolumeClaimController implements Reconciler<ObjectN
     }
 
     /** Told once. Should its volume's object come back, the claim is bound to it again. */
-    private void lose(PersistentVolumeClaim claim, ClaimStep.MarkLost lose) {
+    private void lose(PersistentVolumeClaim claim, ClaimBindingStep.MarkLost lose) {
         if (claim.getStatus() == null || !"Lost".equals(claim.getStatus().getPhase())) {
             writePhase(claim, "Lost");
             events.warning(claim, lose.reason(), lose.message());

@@ -108,7 +108,7 @@ public final class PersistentVolumeController implements Reconciler<ObjectName> 
             return Result.done();
         }
         PersistentVolume volume = found.get();
-        switch (VolumeStep.of(volume, claimOf(volume))) {
+        switch (VolumeLifecycleStep.of(volume, claimOf(volume))) {
             case BE_AVAILABLE -> writePhase(volume, "Available", null);
             case BE_BOUND -> markIfUsed(writePhase(volume, "Bound", null));
             case UNBIND -> unbind(volume);

@@ -29,7 +29,7 @@ class ReplicaCalculationTest {
                 workload,
                 usage,
                 true,
-                UsageRatio.utilization(percent, PodResourceRequests.of(workload.pods(), "cpu", "")));
+                UsageRatioCalculator.utilization(percent, PodResourceRequests.of(workload.pods(), "cpu", "")));
     }
 
     @Test

@@ -148,13 +148,14 @@ class ScalingStabilizerTest {
                 .isEqualTo(6);
     }
 
-    private static ReplicaProposal wanting(int replicas, String metric) {
-        return new ReplicaProposal(replicas, metric, new MetricStatus(), Optional.empty());
+    private static MetricReplicaProposal wanting(int replicas, String metric) {
+        return new MetricReplicaProposal(replicas, metric, new MetricStatus(), Optional.empty());
     }
 
     @Test
     void theMetricThatAsksForMostWins() {
-        Recommendation both = Recommendation.of(List.of(wanting(3, "cpu"), wanting(5, "queue")), 4);
+        CombinedReplicaRecommendation both =
+                CombinedReplicaRecommendation.of(List.of(wanting(3, "cpu"), wanting(5, "queue")), 4);
 
         assertThat(both.replicas()).contains(5);
         assertThat(both.metric()).isEqualTo("queue");
@@ -172,11 +173,12 @@ class ScalingStabilizerTest {
                 .endTarget()
                 .endExternal()
                 .build();
-        ReplicaProposal silent = ReplicaProposal.none(external, "no answer");
+        MetricReplicaProposal silent = MetricReplicaProposal.none(external, "no answer");
 
-        assertThat(Recommendation.of(List.of(silent, wanting(5, "cpu")), 4).replicas())
+        assertThat(CombinedReplicaRecommendation.of(List.of(silent, wanting(5, "cpu")), 4)
+                        .replicas())
                 .contains(5);
-        Recommendation fewer = Recommendation.of(List.of(wanting(3, "cpu"), silent), 4);
+        CombinedReplicaRecommendation fewer = CombinedReplicaRecommendation.of(List.of(wanting(3, "cpu"), silent), 4);
         assertThat(fewer.replicas()).isEmpty();
         assertThat(fewer.active())
                 .isEqualTo(AutoscalerCondition.active(

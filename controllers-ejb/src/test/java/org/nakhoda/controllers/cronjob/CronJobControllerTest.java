@@ -144,7 +144,7 @@ class CronJobControllerTest {
                 hourly("Allow")
                         .editStatus()
                         .withLastScheduleTime("2026-11-22T12:00:00Z")
-                        .addToActive(CronJobJobs.reference(young))
+                        .addToActive(JobsOfCronJob.reference(young))
                         .endStatus()
                         .build());
 
@@ -170,7 +170,7 @@ class CronJobControllerTest {
                 0,
                 hourly("Forbid")
                         .editStatus()
-                        .addToActive(CronJobJobs.reference(done))
+                        .addToActive(JobsOfCronJob.reference(done))
                         .endStatus()
                         .build());
         api.refuse("/jobs");

@@ -59,11 +59,11 @@ class DaemonSetPlanTest {
                 .build();
     }
 
-    private static DaemonSetNode site(String node, Pod... pods) {
-        return new DaemonSetNode(node, true, true, List.of(pods));
+    private static DaemonSetNodeState site(String node, Pod... pods) {
+        return new DaemonSetNodeState(node, true, true, List.of(pods));
     }
 
-    private static DaemonSetPlan upkeep(RollingUpdateBudget budget, DaemonSetNode... sites) {
+    private static DaemonSetPlan upkeep(RollingUpdateBudget budget, DaemonSetNodeState... sites) {
         return DaemonSetPlan.upkeep(List.of(sites), List.of(), "new", budget, node -> true, NOON);
     }
 
@@ -73,13 +73,13 @@ class DaemonSetPlanTest {
 
     @Test
     void aDaemonStartsWhereItIsWantedEvenIfTheNodeIsNotWell() {
-        assertThat(DaemonSetNode.of(set, node("ssd", "node.kubernetes.io/not-ready", "NoExecute"), List.of()))
+        assertThat(DaemonSetNodeState.of(set, node("ssd", "node.kubernetes.io/not-ready", "NoExecute"), List.of()))
                 .matches(site -> site.runs() && site.stays());
-        assertThat(DaemonSetNode.of(set, node("ssd", "gpu", "NoSchedule"), List.of()))
+        assertThat(DaemonSetNodeState.of(set, node("ssd", "gpu", "NoSchedule"), List.of()))
                 .matches(site -> !site.runs() && site.stays());
-        assertThat(DaemonSetNode.of(set, node("ssd", "gpu", "NoExecute"), List.of()))
+        assertThat(DaemonSetNodeState.of(set, node("ssd", "gpu", "NoExecute"), List.of()))
                 .matches(site -> !site.runs() && !site.stays());
-        assertThat(DaemonSetNode.of(set, node("hdd", "gpu", "PreferNoSchedule"), List.of()))
+        assertThat(DaemonSetNodeState.of(set, node("hdd", "gpu", "PreferNoSchedule"), List.of()))
                 .matches(site -> !site.runs() && !site.stays());
     }
 
@@ -100,7 +100,7 @@ class DaemonSetPlanTest {
                 site("double", ready("a", "new"), ready("b", "new")),
                 site("going", terminating(ready("c", "new"))),
                 site("ended", inPhase(pod("d"), "Failed")),
-                new DaemonSetNode("closed", false, false, List.of(ready("e", "new"))));
+                new DaemonSetNodeState("closed", false, false, List.of(ready("e", "new"))));
 
         assertThat(plan.create()).containsExactly("empty");
         assertThat(names(plan.delete())).containsExactly("b", "d", "e");
@@ -158,7 +158,7 @@ class DaemonSetPlanTest {
                         site("one", ready("a", "new")),
                         site("two", ready("b", "old")),
                         site("three"),
-                        new DaemonSetNode("four", false, true, List.of(ready("d", "new")))),
+                        new DaemonSetNodeState("four", false, true, List.of(ready("d", "new")))),
                 "new",
                 ONE_AWAY,
                 NOON);
@@ -186,7 +186,7 @@ class DaemonSetPlanTest {
     @Test
     void aDaemonThatHasEndedAndIsOnItsWayOutHoldsUpNobody() {
         Pod ended = terminating(inPhase(pod("log-x"), "Failed"));
-        DaemonSetNode site = DaemonSetNode.of(set, node("ssd", "gpu", "PreferNoSchedule"), List.of(ended));
+        DaemonSetNodeState site = DaemonSetNodeState.of(set, node("ssd", "gpu", "PreferNoSchedule"), List.of(ended));
 
         assertThat(upkeep(ONE_AWAY, site).create()).containsExactly("one");
     }

@@ -119,8 +119,8 @@ class DeploymentRolloutTest {
         Deployment deployment = deployment(4, 1, 0);
         List<ReplicaSet> old = List.of(set("web-1", "web:1", 4, 4));
 
-        assertThat(RollingUpdate.currentSize(deployment, old, 0)).isEqualTo(1);
-        assertThat(RollingUpdate.currentSize(deployment, List.of(), 0)).isEqualTo(4);
+        assertThat(RollingUpdatePlanner.currentSize(deployment, old, 0)).isEqualTo(1);
+        assertThat(RollingUpdatePlanner.currentSize(deployment, List.of(), 0)).isEqualTo(4);
     }
 
     /** Plays a whole update, every pod becoming available in the next round, and checks both limits in every round. */
@@ -134,10 +134,11 @@ class DeploymentRolloutTest {
                 round < 50 && (ReplicaArithmetic.wanted(old) > 0 || ReplicaArithmetic.available(current) < 10);
                 round++) {
             DeploymentReplicaSets generations = new DeploymentReplicaSets(Optional.of(current), List.of(old));
-            int size = RollingUpdate.currentSize(deployment, generations.all(), ReplicaArithmetic.wanted(current));
+            int size =
+                    RollingUpdatePlanner.currentSize(deployment, generations.all(), ReplicaArithmetic.wanted(current));
             int oldSize = ReplicaArithmetic.wanted(old);
             if (size == ReplicaArithmetic.wanted(current)) {
-                for (ReplicaSetResize step : RollingUpdate.shrinkOld(deployment, generations)) {
+                for (ReplicaSetResize step : RollingUpdatePlanner.shrinkOld(deployment, generations)) {
                     oldSize = step.size();
                 }
             }
@@ -158,7 +159,7 @@ class DeploymentRolloutTest {
                 Optional.of(set("web-3", "web:2", 1, 1)),
                 List.of(set("web-1", "web:0", 2, 0), set("web-2", "web:1", 2, 2)));
 
-        assertThat(RollingUpdate.shrinkOld(deployment, generations))
+        assertThat(RollingUpdatePlanner.shrinkOld(deployment, generations))
                 .extracting(step -> step.set().getMetadata().getName() + "=" + step.size())
                 .containsExactly("web-1=0");
     }
@@ -169,8 +170,9 @@ class DeploymentRolloutTest {
         DeploymentReplicaSets generations = new DeploymentReplicaSets(
                 Optional.of(set("web-2", "broken", 2, 0)), List.of(set("web-1", "web:1", 3, 3)));
 
-        assertThat(RollingUpdate.currentSize(deployment, generations.all(), 2)).isEqualTo(2);
-        assertThat(RollingUpdate.shrinkOld(deployment, generations)).isEmpty();
+        assertThat(RollingUpdatePlanner.currentSize(deployment, generations.all(), 2))
+                .isEqualTo(2);
+        assertThat(RollingUpdatePlanner.shrinkOld(deployment, generations)).isEmpty();
     }
 
     @Test

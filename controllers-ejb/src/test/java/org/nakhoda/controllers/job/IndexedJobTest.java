@@ -28,21 +28,21 @@ class IndexedJobTest {
                 job, List.of(done, running, twin), Set.of(), FinishedPodCounter.ActivePodHandling.KEPT);
 
         assertThat(tally.completedIndexes()).hasToString("1");
-        JobPlan cleaning = JobPlan.of(job, List.of(running, twin, done), tally, Duration.ZERO, NOON);
+        JobPodCountPlan cleaning = JobPodCountPlan.of(job, List.of(running, twin, done), tally, Duration.ZERO, NOON);
         assertThat(cleaning.delete())
                 .extracting(pod -> pod.getMetadata().getName())
                 .containsExactly("c");
-        JobPlan filling = JobPlan.of(job, List.of(running, done), tally, Duration.ZERO, NOON);
+        JobPodCountPlan filling = JobPodCountPlan.of(job, List.of(running, done), tally, Duration.ZERO, NOON);
         assertThat(filling.indexes()).containsExactly(2, 3);
     }
 
     @Test
     void indexesAreWrittenAsRanges() {
-        assertThat(IndexSet.parse("", 10)).hasToString("");
-        assertThat(IndexSet.parse("0,2-4,6,7", 10)).hasToString("0,2-4,6,7");
-        assertThat(IndexSet.parse("1", 10).with(2).with(3)).hasToString("1-3");
-        assertThat(IndexSet.parse("0-20", 5).size()).isEqualTo(5);
-        assertThat(IndexSet.parse("nonsense,3", 5)).hasToString("3");
+        assertThat(CompletionIndexSet.parse("", 10)).hasToString("");
+        assertThat(CompletionIndexSet.parse("0,2-4,6,7", 10)).hasToString("0,2-4,6,7");
+        assertThat(CompletionIndexSet.parse("1", 10).with(2).with(3)).hasToString("1-3");
+        assertThat(CompletionIndexSet.parse("0-20", 5).size()).isEqualTo(5);
+        assertThat(CompletionIndexSet.parse("nonsense,3", 5)).hasToString("3");
     }
 
     private static Job eachIndexLimited(int limit, Integer mostFailed) {
@@ -77,10 +77,10 @@ class IndexedJobTest {
         assertThat(tally.release())
                 .as("the first one alone knows of its index's failure")
                 .containsExactly(twice, done);
-        JobPlan waiting = JobPlan.of(job, pods, tally, Duration.ZERO, NOON);
+        JobPodCountPlan waiting = JobPodCountPlan.of(job, pods, tally, Duration.ZERO, NOON);
         assertThat(waiting.create()).isZero();
         assertThat(waiting.pause()).contains(Duration.ofSeconds(6));
-        assertThat(JobPlan.of(job, pods, tally, Duration.ZERO, NOON.plusSeconds(6))
+        assertThat(JobPodCountPlan.of(job, pods, tally, Duration.ZERO, NOON.plusSeconds(6))
                         .indexes())
                 .containsExactly(0);
 
@@ -88,7 +88,7 @@ class IndexedJobTest {
         FinishedPodCounter all = FinishedPodCounter.of(
                 job, List.of(once, twice, done, again), Set.of(), FinishedPodCounter.ActivePodHandling.KEPT);
         assertThat(all.release()).hasSize(4);
-        assertThat(JobCompletion.of(job, List.of(), all, NOON).orElseThrow().reason())
+        assertThat(JobFinishReason.of(job, List.of(), all, NOON).orElseThrow().reason())
                 .isEqualTo("FailedIndexes");
     }
 
@@ -137,7 +137,7 @@ class IndexedJobTest {
 
         FinishedPodCounter tally =
                 FinishedPodCounter.of(patient, pods, Set.of(), FinishedPodCounter.ActivePodHandling.KEPT);
-        assertThat(JobPlan.of(patient, pods, tally, Duration.ZERO, NOON).indexes())
+        assertThat(JobPodCountPlan.of(patient, pods, tally, Duration.ZERO, NOON).indexes())
                 .containsExactly(2);
     }
 
@@ -159,7 +159,7 @@ class IndexedJobTest {
         assertThat(tally.release()).containsExactly(beyond);
         assertThat(tally.succeeded()).isEqualTo(1);
         assertThat(tally.completedIndexes()).hasToString("0");
-        assertThat(JobPlan.of(shrunk, pods, tally, Duration.ZERO, NOON).delete())
+        assertThat(JobPodCountPlan.of(shrunk, pods, tally, Duration.ZERO, NOON).delete())
                 .containsExactly(busy);
     }
 
@@ -172,7 +172,7 @@ class IndexedJobTest {
                 Set.of(),
                 FinishedPodCounter.ActivePodHandling.KEPT);
 
-        assertThat(JobCompletion.of(job, List.of(tracked("b", "Running")), tally, NOON)
+        assertThat(JobFinishReason.of(job, List.of(tracked("b", "Running")), tally, NOON)
                         .orElseThrow()
                         .reason())
                 .isEqualTo("MaxFailedIndexesExceeded");
@@ -194,20 +194,20 @@ class IndexedJobTest {
         Pod other = withIndex(tracked("b", "Succeeded"), 1);
         Pod second = withIndex(tracked("c", "Succeeded"), 3);
 
-        assertThat(JobCompletion.of(
+        assertThat(JobFinishReason.of(
                         job,
                         List.of(),
                         FinishedPodCounter.of(
                                 job, List.of(leader, other), Set.of(), FinishedPodCounter.ActivePodHandling.KEPT),
                         NOON))
                 .isEmpty();
-        assertThat(JobCompletion.of(
+        assertThat(JobFinishReason.of(
                         job,
                         List.of(),
                         FinishedPodCounter.of(
                                 job, List.of(leader, second), Set.of(), FinishedPodCounter.ActivePodHandling.KEPT),
                         NOON))
-                .contains(new JobCompletion(true, "SuccessPolicy", "Matched rules at index 0"));
+                .contains(new JobFinishReason(true, "SuccessPolicy", "Matched rules at index 0"));
     }
 
     @Test
@@ -238,7 +238,7 @@ class IndexedJobTest {
                 .build();
         List<Pod> pods = List.of(withIndex(tracked("a", "Succeeded"), 0), withIndex(tracked("b", "Failed"), 1));
 
-        assertThat(JobCompletion.of(
+        assertThat(JobFinishReason.of(
                                 job,
                                 pods,
                                 FinishedPodCounter.of(job, pods, Set.of(), FinishedPodCounter.ActivePodHandling.KEPT),

@@ -25,8 +25,8 @@ import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.controllers.autoscaling.FakeCache;
 import org.nakhoda.controllers.autoscaling.StubApiServer;
+import org.nakhoda.controllers.pod.PodControlWithExpectations;
 import org.nakhoda.controllers.pod.PodFixtures;
-import org.nakhoda.controllers.pod.TrackedPodControl;
 import tools.jackson.databind.JsonNode;
 
 class JobControllerTest {
@@ -41,7 +41,7 @@ class JobControllerTest {
             new FakeCache<>(pods),
             client,
             new EventRecorder(client, "job-controller", "", Runnable::run, () -> NOON),
-            new TrackedPodControl(new Informers(client, Runnable::run).of(Pod.class), "Job", () -> NOON),
+            new PodControlWithExpectations(new Informers(client, Runnable::run).of(Pod.class), "Job", () -> NOON),
             ConcurrentHashMap.newKeySet(),
             () -> NOON);
 

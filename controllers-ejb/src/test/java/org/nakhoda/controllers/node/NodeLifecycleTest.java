@@ -34,14 +34,16 @@ class NodeLifecycleTest {
     }
 
     private static List<String> taints(Node node, boolean mayEvict) {
-        return NodeHealthPlan.taints(node, NodeHealthPlan.conditions(node), mayEvict, NOON).stream()
+        return NodeConditionAndTaintPlan.taints(node, NodeConditionAndTaintPlan.conditions(node), mayEvict, NOON)
+                .stream()
                 .map(taint -> taint.getKey() + ":" + taint.getEffect())
                 .toList();
     }
 
     @Test
     void aSilentNodesConditionsBecomeUnknown() {
-        List<NodeCondition> conditions = NodeHealthPlan.silent(NodeHealthPlan.conditions(node("True")), NOON);
+        List<NodeCondition> conditions =
+                NodeConditionAndTaintPlan.silent(NodeConditionAndTaintPlan.conditions(node("True")), NOON);
 
         assertThat(conditions)
                 .extracting(NodeCondition::getType)
@@ -50,7 +52,8 @@ class NodeLifecycleTest {
         assertThat(conditions.get(0).getReason()).isEqualTo("NodeStatusUnknown");
         assertThat(conditions.get(0).getLastHeartbeatTime()).isEqualTo("2026-11-22T11:59:00Z");
         assertThat(conditions.get(1).getReason()).isEqualTo("NodeStatusNeverUpdated");
-        assertThat(NodeHealthPlan.silent(conditions, NOON.plusSeconds(60))).isEqualTo(conditions);
+        assertThat(NodeConditionAndTaintPlan.silent(conditions, NOON.plusSeconds(60)))
+                .isEqualTo(conditions);
     }
 
     @Test
@@ -62,11 +65,11 @@ class NodeLifecycleTest {
                 .setTaints(List.of(
                         foreign,
                         new TaintBuilder()
-                                .withKey(NodeHealthPlan.UNREACHABLE)
+                                .withKey(NodeConditionAndTaintPlan.UNREACHABLE)
                                 .withEffect("NoExecute")
                                 .build()));
 
-        assertThat(NodeHealthPlan.taints(node, NodeHealthPlan.conditions(node), false, NOON))
+        assertThat(NodeConditionAndTaintPlan.taints(node, NodeConditionAndTaintPlan.conditions(node), false, NOON))
                 .containsExactly(foreign);
     }
 
@@ -83,9 +86,12 @@ class NodeLifecycleTest {
     @Test
     void aTaintKeepsTheTimeSinceWhenItStands() {
         Node node = node("Unknown");
-        node.getSpec().setTaints(NodeHealthPlan.taints(node, NodeHealthPlan.conditions(node), true, NOON));
+        node.getSpec()
+                .setTaints(
+                        NodeConditionAndTaintPlan.taints(node, NodeConditionAndTaintPlan.conditions(node), true, NOON));
 
-        assertThat(NodeHealthPlan.taints(node, NodeHealthPlan.conditions(node), false, NOON.plusSeconds(100)))
+        assertThat(NodeConditionAndTaintPlan.taints(
+                        node, NodeConditionAndTaintPlan.conditions(node), false, NOON.plusSeconds(100)))
                 .isEqualTo(node.getSpec().getTaints());
     }
 
@@ -121,18 +127,18 @@ class NodeLifecycleTest {
     void aPodStaysForAsLongAsItTolerates() {
         List<Taint> taints = List.of(
                 new TaintBuilder()
-                        .withKey(NodeHealthPlan.UNREACHABLE)
+                        .withKey(NodeConditionAndTaintPlan.UNREACHABLE)
                         .withEffect("NoExecute")
                         .build(),
                 new TaintBuilder().withKey("dedicated").withEffect("NoSchedule").build());
-        Toleration fiveMinutes = tolerating(NodeHealthPlan.UNREACHABLE, 300L);
+        Toleration fiveMinutes = tolerating(NodeConditionAndTaintPlan.UNREACHABLE, 300L);
         Toleration everything = tolerating("", null);
 
         assertThat(NoExecuteDeadline.limit(List.of(), taints)).contains(Duration.ZERO);
         assertThat(NoExecuteDeadline.limit(List.of(tolerating("other", null)), taints))
                 .contains(Duration.ZERO);
         assertThat(NoExecuteDeadline.limit(List.of(fiveMinutes), taints)).contains(Duration.ofMinutes(5));
-        assertThat(NoExecuteDeadline.limit(List.of(tolerating(NodeHealthPlan.UNREACHABLE, -1L)), taints))
+        assertThat(NoExecuteDeadline.limit(List.of(tolerating(NodeConditionAndTaintPlan.UNREACHABLE, -1L)), taints))
                 .contains(Duration.ZERO);
         assertThat(NoExecuteDeadline.limit(List.of(everything), taints)).isEmpty();
         assertThat(NoExecuteDeadline.limit(List.of(everything, fiveMinutes), taints))
@@ -142,11 +148,11 @@ class NodeLifecycleTest {
 
     @Test
     void nodesMayKeepWhatTheyHaveReadForLongerInALargeCluster() {
-        assertThat(NodeTtl.seconds(1, null)).isEqualTo("0");
-        assertThat(NodeTtl.seconds(101, "0")).isEqualTo("15");
-        assertThat(NodeTtl.seconds(95, "15")).isEqualTo("15");
-        assertThat(NodeTtl.seconds(95, "0")).isEqualTo("0");
-        assertThat(NodeTtl.seconds(89, "15")).isEqualTo("0");
-        assertThat(NodeTtl.seconds(5000, "by hand")).isEqualTo("300");
+        assertThat(CacheTtlByClusterSize.seconds(1, null)).isEqualTo("0");
+        assertThat(CacheTtlByClusterSize.seconds(101, "0")).isEqualTo("15");
+        assertThat(CacheTtlByClusterSize.seconds(95, "15")).isEqualTo("15");
+        assertThat(CacheTtlByClusterSize.seconds(95, "0")).isEqualTo("0");
+        assertThat(CacheTtlByClusterSize.seconds(89, "15")).isEqualTo("0");
+        assertThat(CacheTtlByClusterSize.seconds(5000, "by hand")).isEqualTo("300");
     }
 }

@@ -73,7 +73,7 @@ class LegacyTokenAgeTest {
                         Map.of("name", "c", "csi", Map.of("nodePublishSecretRef", Map.of("name", "driver"))),
                         Map.of("name", "d", "configMap", Map.of("name", "none"))));
 
-        assertThat(SecretsInUse.of(spec))
+        assertThat(SecretsReferencedByPods.of(spec))
                 .containsExactlyInAnyOrder("registry", "env", "all", "plain", "projected", "driver");
     }
 }

@@ -18,7 +18,7 @@ class ExpansionPlanTest {
     private static final Instant NOW = Instant.parse("2026-11-22T12:00:00Z");
 
     private final PersistentVolumeClaim claim = new PersistentVolumeClaimBuilder(
-                    ClaimPlanTest.claim("standard", Map.of()))
+                    ClaimBindingPlannerTest.claim("standard", Map.of()))
             .withNewStatus()
             .withPhase("Bound")
             .withCapacity(storage("1Gi"))
@@ -35,7 +35,7 @@ class ExpansionPlanTest {
                     .withName("standard")
                     .endMetadata()
                     .build(),
-            ClaimPlanTest.node("n1", Map.of()));
+            ClaimBindingPlannerTest.node("n1", Map.of()));
 
     private static Map<String, Quantity> storage(String size) {
         return Map.of("storage", new Quantity(size));

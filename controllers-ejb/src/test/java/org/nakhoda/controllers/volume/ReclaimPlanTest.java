@@ -19,7 +19,7 @@ import org.nakhoda.client.volume.VolumeAnnotations;
 import org.nakhoda.controllers.LaggingApiServer;
 
 class ReclaimPlanTest {
-    private final PersistentVolumeClaim claim = ClaimPlanTest.claim("standard", Map.of());
+    private final PersistentVolumeClaim claim = ClaimBindingPlannerTest.claim("standard", Map.of());
     private final PersistentVolume directory = DirectoryProvisioner.volume(
             claim,
             new StorageClassBuilder()
@@ -30,7 +30,7 @@ class ReclaimPlanTest {
             node(null));
 
     private static Node node(String word) {
-        return ClaimPlanTest.node(
+        return ClaimBindingPlannerTest.node(
                 "n1", word == null ? Map.of() : Map.of(DirectoryVolumeConventions.annotation("c1"), word));
     }
 
@@ -98,14 +98,17 @@ class ReclaimPlanTest {
 
     @Test
     void aVolumeFollowsItsClaim() {
-        assertThat(VolumeStep.of(directory, Optional.of(claim))).isEqualTo(VolumeStep.LEAVE_TO_CLAIM);
-        assertThat(VolumeStep.of(directory, Optional.of(boundTo("pvc-c1")))).isEqualTo(VolumeStep.BE_BOUND);
-        assertThat(VolumeStep.of(directory, Optional.of(boundTo("another")))).isEqualTo(VolumeStep.RECLAIM);
-        assertThat(VolumeStep.of(retained(directory), Optional.of(boundTo("another"))))
-                .isEqualTo(VolumeStep.UNBIND);
-        assertThat(VolumeStep.of(directory, Optional.empty())).isEqualTo(VolumeStep.RECLAIM);
-        assertThat(VolumeStep.of(ClaimPlanTest.volume("free", "1Gi", "ReadWriteOnce"), Optional.empty()))
-                .isEqualTo(VolumeStep.BE_AVAILABLE);
+        assertThat(VolumeLifecycleStep.of(directory, Optional.of(claim))).isEqualTo(VolumeLifecycleStep.LEAVE_TO_CLAIM);
+        assertThat(VolumeLifecycleStep.of(directory, Optional.of(boundTo("pvc-c1"))))
+                .isEqualTo(VolumeLifecycleStep.BE_BOUND);
+        assertThat(VolumeLifecycleStep.of(directory, Optional.of(boundTo("another"))))
+                .isEqualTo(VolumeLifecycleStep.RECLAIM);
+        assertThat(VolumeLifecycleStep.of(retained(directory), Optional.of(boundTo("another"))))
+                .isEqualTo(VolumeLifecycleStep.UNBIND);
+        assertThat(VolumeLifecycleStep.of(directory, Optional.empty())).isEqualTo(VolumeLifecycleStep.RECLAIM);
+        assertThat(VolumeLifecycleStep.of(
+                        ClaimBindingPlannerTest.volume("free", "1Gi", "ReadWriteOnce"), Optional.empty()))
+                .isEqualTo(VolumeLifecycleStep.BE_AVAILABLE);
     }
 
     @Test
@@ -129,7 +132,8 @@ class ReclaimPlanTest {
 
     @Test
     void othersVolumesAreTheirProvisionersOrFail() {
-        PersistentVolume plain = new PersistentVolumeBuilder(ClaimPlanTest.volume("p", "1Gi", "ReadWriteOnce"))
+        PersistentVolume plain = new PersistentVolumeBuilder(
+                        ClaimBindingPlannerTest.volume("p", "1Gi", "ReadWriteOnce"))
                 .editSpec()
                 .withPersistentVolumeReclaimPolicy("Delete")
                 .endSpec()
@@ -151,7 +155,8 @@ class ReclaimPlanTest {
                 .build();
         assertThat(reclaim(ofDriver, null)).isEqualTo(ReclaimPlan.LEAVE_TO_PROVISIONER);
         // a provisioner deletes the data of what is Released
-        assertThat(VolumeStep.of(deleted(provisioned), Optional.empty())).isEqualTo(VolumeStep.BE_AVAILABLE);
+        assertThat(VolumeLifecycleStep.of(deleted(provisioned), Optional.empty()))
+                .isEqualTo(VolumeLifecycleStep.BE_AVAILABLE);
     }
 
     @Test

@@ -4,15 +4,15 @@ import java.util.BitSet;
 import java.util.StringJoiner;
 
 /** A set of completion indexes, written as {@code 1,3-5,7}. Immutable. */
-final class IndexSet {
+final class CompletionIndexSet {
     private final BitSet bits;
 
-    private IndexSet(BitSet bits) {
+    private CompletionIndexSet(BitSet bits) {
         this.bits = bits;
     }
 
     /** Parts of the text that are not indexes below {@code limit} are left out. */
-    static IndexSet parse(String text, int limit) {
+    static CompletionIndexSet parse(String text, int limit) {
         BitSet bits = new BitSet();
         if (text != null && !text.isEmpty()) {
             for (String part : text.split(",", -1)) {
@@ -28,25 +28,25 @@ final class IndexSet {
                 }
             }
         }
-        return new IndexSet(bits);
+        return new CompletionIndexSet(bits);
     }
 
     boolean contains(int index) {
         return bits.get(index);
     }
 
-    IndexSet with(int... indexes) {
+    CompletionIndexSet with(int... indexes) {
         BitSet more = (BitSet) bits.clone();
         for (int index : indexes) {
             more.set(index);
         }
-        return new IndexSet(more);
+        return new CompletionIndexSet(more);
     }
 
-    IndexSet and(IndexSet other) {
+    CompletionIndexSet and(CompletionIndexSet other) {
         BitSet common = (BitSet) bits.clone();
         common.and(other.bits);
-        return new IndexSet(common);
+        return new CompletionIndexSet(common);
     }
 
     int size() {

@@ -21,13 +21,13 @@ import org.nakhoda.controllers.pod.PodStatusAccessors;
  * @param stays whether a pod that is there may stay
  * @param pods the set's pods for this node, those that go among them until they have ended; the first is the one that counts
  */
-record DaemonSetNode(String node, boolean runs, boolean stays, List<Pod> pods) {
+record DaemonSetNodeState(String node, boolean runs, boolean stays, List<Pod> pods) {
     private static final Comparator<Pod> OLDEST_FIRST = Comparator.<Pod, Boolean>comparing(
                     pod -> !PodStatusAccessors.isScheduled(pod))
             .thenComparing(pod -> String.valueOf(pod.getMetadata().getCreationTimestamp()))
             .thenComparing(pod -> pod.getMetadata().getName());
 
-    static DaemonSetNode of(DaemonSet set, Node node, List<Pod> pods) {
+    static DaemonSetNodeState of(DaemonSet set, Node node, List<Pod> pods) {
         PodSpec spec = set.getSpec().getTemplate().getSpec();
         String name = node.getMetadata().getName();
         Map<String, String> labels = node.getMetadata().getLabels();
@@ -43,7 +43,7 @@ record DaemonSetNode(String node, boolean runs, boolean stays, List<Pod> pods) {
                         .map(Taint::getEffect)
                         .filter(effect -> !Tolerations.PREFER_NO_SCHEDULE.equals(effect))
                         .toList();
-        return new DaemonSetNode(
+        return new DaemonSetNodeState(
                 name,
                 chosen && repelling.isEmpty(),
                 chosen && !repelling.contains(Tolerations.NO_EXECUTE),

@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.controllers.pod.PodFixtures;
 
-class JobPlanTest {
+class JobPodCountPlanTest {
     @Test
     void aPodIsCountedOnceWhereverTheProcessStops() {
         Job job = job(3, 1);
@@ -73,12 +73,14 @@ class JobPlanTest {
         Job job = job(5, 3);
         FinishedPodCounter tally =
                 FinishedPodCounter.of(job, List.of(), Set.of(), FinishedPodCounter.ActivePodHandling.KEPT);
-        assertThat(JobPlan.of(job, List.of(), tally, Duration.ZERO, NOON).create())
+        assertThat(JobPodCountPlan.of(job, List.of(), tally, Duration.ZERO, NOON)
+                        .create())
                 .isEqualTo(3);
 
         job.getStatus().setSucceeded(4);
         tally = FinishedPodCounter.of(job, List.of(), Set.of(), FinishedPodCounter.ActivePodHandling.KEPT);
-        assertThat(JobPlan.of(job, List.of(), tally, Duration.ZERO, NOON).create())
+        assertThat(JobPodCountPlan.of(job, List.of(), tally, Duration.ZERO, NOON)
+                        .create())
                 .isEqualTo(1);
     }
 
@@ -90,11 +92,11 @@ class JobPlanTest {
                 FinishedPodCounter.of(job, List.of(), Set.of(), FinishedPodCounter.ActivePodHandling.KEPT);
         Pod running = tracked("a", "Running");
 
-        JobPlan plan = JobPlan.of(job, List.of(running), tally, Duration.ZERO, NOON);
+        JobPodCountPlan plan = JobPodCountPlan.of(job, List.of(running), tally, Duration.ZERO, NOON);
         assertThat(plan.create()).isZero();
         assertThat(plan.delete()).isEmpty();
-        assertThat(JobCompletion.of(job, List.of(running), tally, NOON)).isEmpty();
-        assertThat(JobCompletion.of(job, List.of(), tally, NOON).orElseThrow().complete())
+        assertThat(JobFinishReason.of(job, List.of(running), tally, NOON)).isEmpty();
+        assertThat(JobFinishReason.of(job, List.of(), tally, NOON).orElseThrow().complete())
                 .isTrue();
     }
 
@@ -108,7 +110,7 @@ class JobPlanTest {
                 FinishedPodCounter.of(job, failed, Set.of(), FinishedPodCounter.ActivePodHandling.KEPT);
         JobFailureBackoff setbacks = new JobFailureBackoff();
 
-        JobPlan waiting = JobPlan.of(job, failed, tally, setbacks.pause(job, failed, NOON), NOON);
+        JobPodCountPlan waiting = JobPodCountPlan.of(job, failed, tally, setbacks.pause(job, failed, NOON), NOON);
         assertThat(waiting.create()).isZero();
         assertThat(waiting.pause()).contains(Duration.ofSeconds(15));
         assertThat(setbacks.pause(job, List.of(), NOON))
@@ -142,7 +144,7 @@ class JobPlanTest {
     void moreFailuresThanTheLimitEndTheJob() {
         Job job = job(1, 1);
         List<Pod> failed = List.of(tracked("a", "Failed"), tracked("b", "Failed"));
-        assertThat(JobCompletion.of(
+        assertThat(JobFinishReason.of(
                         job,
                         List.of(),
                         FinishedPodCounter.of(job, failed, Set.of(), FinishedPodCounter.ActivePodHandling.KEPT),
@@ -150,7 +152,7 @@ class JobPlanTest {
                 .isEmpty();
 
         List<Pod> more = List.of(tracked("a", "Failed"), tracked("b", "Failed"), tracked("c", "Failed"));
-        JobCompletion end = JobCompletion.of(
+        JobFinishReason end = JobFinishReason.of(
                         job,
                         List.of(),
                         FinishedPodCounter.of(job, more, Set.of(), FinishedPodCounter.ActivePodHandling.KEPT),
@@ -170,9 +172,9 @@ class JobPlanTest {
         FinishedPodCounter tally =
                 FinishedPodCounter.of(job, List.of(), Set.of(), FinishedPodCounter.ActivePodHandling.KEPT);
 
-        assertThat(JobCompletion.of(job, List.of(), tally, NOON.plusSeconds(59)))
+        assertThat(JobFinishReason.of(job, List.of(), tally, NOON.plusSeconds(59)))
                 .isEmpty();
-        assertThat(JobCompletion.of(job, List.of(), tally, NOON.plusSeconds(60))
+        assertThat(JobFinishReason.of(job, List.of(), tally, NOON.plusSeconds(60))
                         .orElseThrow()
                         .reason())
                 .isEqualTo("DeadlineExceeded");
@@ -188,7 +190,7 @@ class JobPlanTest {
         FinishedPodCounter tally =
                 FinishedPodCounter.of(job, List.of(), Set.of(), FinishedPodCounter.ActivePodHandling.KEPT);
 
-        assertThat(JobCompletion.of(job, List.of(), tally, NOON.plusSeconds(60)))
+        assertThat(JobFinishReason.of(job, List.of(), tally, NOON.plusSeconds(60)))
                 .isEmpty();
     }
 
@@ -206,12 +208,12 @@ class JobPlanTest {
                 .endStatus()
                 .build();
 
-        assertThat(JobCompletion.of(
+        assertThat(JobFinishReason.of(
                         job,
                         List.of(),
                         FinishedPodCounter.of(job, List.of(), Set.of(), FinishedPodCounter.ActivePodHandling.KEPT),
                         NOON))
-                .contains(new JobCompletion(false, "DeadlineExceeded", "too late"));
+                .contains(new JobFinishReason(false, "DeadlineExceeded", "too late"));
     }
 
     @Test
@@ -226,7 +228,7 @@ class JobPlanTest {
 
         FinishedPodCounter tally =
                 FinishedPodCounter.of(job, List.of(old, young), Set.of(), FinishedPodCounter.ActivePodHandling.KEPT);
-        assertThat(JobPlan.of(job, List.of(old, young), tally, Duration.ZERO, NOON)
+        assertThat(JobPodCountPlan.of(job, List.of(old, young), tally, Duration.ZERO, NOON)
                         .delete())
                 .containsExactly(young);
     }
@@ -237,7 +239,7 @@ class JobPlanTest {
                 new JobBuilder(job(2, 2)).editSpec().withSuspend(true).endSpec().build();
         Pod running = tracked("a", "Running");
 
-        assertThat(JobPlan.of(
+        assertThat(JobPodCountPlan.of(
                                 job,
                                 List.of(running),
                                 FinishedPodCounter.of(
@@ -290,7 +292,7 @@ class JobPlanTest {
                 .endStatus()
                 .build();
 
-        JobCompletion end = JobCompletion.of(
+        JobFinishReason end = JobFinishReason.of(
                         strict,
                         List.of(fatal),
                         FinishedPodCounter.of(
@@ -318,7 +320,7 @@ class JobPlanTest {
         assertThat(first.uncountedSucceeded()).hasSize(500);
         assertThat(first.release()).hasSize(500);
         assertThat(first.isWhole()).isFalse();
-        assertThat(JobCompletion.of(job, pods, first, NOON).orElseThrow().complete())
+        assertThat(JobFinishReason.of(job, pods, first, NOON).orElseThrow().complete())
                 .isTrue();
 
         FinishedPodCounter afterACrash =
@@ -340,14 +342,14 @@ class JobPlanTest {
                 new JobBuilder(job(1, 1)).editSpec().withSuspend(true).endSpec().build();
         List<Pod> pods = List.of(tracked("a", "Succeeded"));
 
-        assertThat(JobCompletion.of(
+        assertThat(JobFinishReason.of(
                         job,
                         pods,
                         FinishedPodCounter.of(job, pods, Set.of(), FinishedPodCounter.ActivePodHandling.KEPT),
                         NOON))
                 .isPresent();
         job.getStatus().setStartTime(null);
-        assertThat(JobCompletion.of(
+        assertThat(JobFinishReason.of(
                         job,
                         pods,
                         FinishedPodCounter.of(job, pods, Set.of(), FinishedPodCounter.ActivePodHandling.KEPT),

@@ -15,7 +15,7 @@ import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.api.net.IpPrefix;
 import org.nakhoda.api.x509.AlternativeNames;
 
-class ServingCertificateNamesTest {
+class ServingCertificateNamePolicyTest {
     @ParameterizedTest
     @CsvSource({
         "kubernetes, API server",
@@ -52,7 +52,7 @@ class ServingCertificateNamesTest {
     /** The node claims the name in its status and asks for it. */
     private static Optional<String> objection(String node, String name) {
         Optional<IpAddress> address = IpAddress.tryParse(name);
-        return new ServingCertificateNames(
+        return new ServingCertificateNamePolicy(
                         List.of(node(node, name), node("other", "10.0.0.9", "fd00::9")),
                         List.of(new ApiServerAddresses.Master("m1", "10.0.0.1", 1)),
                         List.of(IpPrefix.parse("10.96.0.0/12")))

@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.nakhoda.client.volume.StorageClasses;
 import org.nakhoda.client.volume.VolumeAnnotations;
 import org.nakhoda.client.volume.VolumeMatcher;
-import org.nakhoda.controllers.volume.ClaimStep.Wait;
+import org.nakhoda.controllers.volume.ClaimBindingStep.Wait;
 
 /**
  * Decides what a claim needs next.
@@ -20,7 +20,7 @@ import org.nakhoda.controllers.volume.ClaimStep.Wait;
  * @param selected the node of {@link VolumeAnnotations#SELECTED_NODE}, if it exists
  * @param unplaced names of the pods that use the claim and have no node yet
  */
-record ClaimPlan(
+record ClaimBindingPlanner(
         Collection<PersistentVolume> volumes,
         Collection<StorageClass> classes,
         Optional<Node> selected,
@@ -31,13 +31,13 @@ record ClaimPlan(
     private static final String LOST = "ClaimLost";
     private static final String NOBODY = "kubernetes.io/no-provisioner";
 
-    ClaimStep next(PersistentVolumeClaim claim) {
+    ClaimBindingStep next(PersistentVolumeClaim claim) {
         String name = claim.getSpec().getVolumeName();
         boolean named = name != null && !name.isEmpty();
         if (VolumeAnnotations.has(claim, VolumeAnnotations.BIND_COMPLETED)) {
             return named
                     ? ofBound(claim, name)
-                    : new ClaimStep.MarkLost(
+                    : new ClaimBindingStep.MarkLost(
                             LOST, "Bound claim has lost reference to PersistentVolume. Data on the volume is lost!");
         }
         return named ? ofNamed(claim, name) : ofOpen(claim);
@@ -49,20 +49,20 @@ record ClaimPlan(
                 .findFirst();
     }
 
-    private ClaimStep ofBound(PersistentVolumeClaim claim, String name) {
+    private ClaimBindingStep ofBound(PersistentVolumeClaim claim, String name) {
         Optional<PersistentVolume> volume = volume(name);
         if (volume.isEmpty()) {
-            return new ClaimStep.MarkLost(
+            return new ClaimBindingStep.MarkLost(
                     LOST, "Bound claim has lost its PersistentVolume. Data on the volume is lost!");
         }
         return volume.get().getSpec().getClaimRef() == null || VolumeMatcher.isReservedFor(volume.get(), claim)
-                ? new ClaimStep.Bind(volume.get())
-                : new ClaimStep.MarkLost(
+                ? new ClaimBindingStep.Bind(volume.get())
+                : new ClaimBindingStep.MarkLost(
                         "ClaimMisbound", "Two claims are bound to the same volume, this one is bound incorrectly");
     }
 
     /** Whoever wrote the claim wants this volume and no other. */
-    private ClaimStep ofNamed(PersistentVolumeClaim claim, String name) {
+    private ClaimBindingStep ofNamed(PersistentVolumeClaim claim, String name) {
         Optional<PersistentVolume> volume = volume(name);
         if (volume.isEmpty()) {
             return Wait.inVain(NOT_BOUND, "volume " + name + " not found");
@@ -70,16 +70,16 @@ record ClaimPlan(
         if (volume.get().getSpec().getClaimRef() != null) {
             // where both sides name each other, nothing else is asked
             return VolumeMatcher.isReservedFor(volume.get(), claim)
-                    ? new ClaimStep.Bind(volume.get())
+                    ? new ClaimBindingStep.Bind(volume.get())
                     : Wait.inVain(NOT_BOUND, "volume \"" + name + "\" already bound to a different claim.");
         }
         Optional<String> fault = VolumeMatcher.fault(volume.get(), claim);
         return fault.isPresent()
                 ? Wait.inVain(UNFIT, "Cannot bind to requested volume \"" + name + "\": " + fault.get())
-                : new ClaimStep.Bind(volume.get());
+                : new ClaimBindingStep.Bind(volume.get());
     }
 
-    private ClaimStep ofOpen(PersistentVolumeClaim claim) {
+    private ClaimBindingStep ofOpen(PersistentVolumeClaim claim) {
         String className = StorageClasses.of(claim);
         Optional<StorageClass> storageClass = classes.stream()
                 .filter(one -> one.getMetadata().getName().equals(className))
@@ -89,12 +89,12 @@ record ClaimPlan(
         Optional<PersistentVolume> found = VolumeMatcher.reserved(claim, volumes)
                 .or(() -> waits ? Optional.empty() : VolumeMatcher.free(claim, volumes, volume -> true));
         if (found.isPresent()) {
-            return new ClaimStep.Bind(found.get());
+            return new ClaimBindingStep.Bind(found.get());
         }
         if (StorageClasses.isOpen(claim)) {
             Optional<StorageClass> usual = StorageClasses.defaultOf(classes);
             if (usual.isPresent()) {
-                return new ClaimStep.AssignDefaultClass(
+                return new ClaimBindingStep.AssignDefaultClass(
                         usual.get().getMetadata().getName());
             }
         }
@@ -116,7 +116,7 @@ record ClaimPlan(
         return provision(claim, storageClass.get());
     }
 
-    private ClaimStep provision(PersistentVolumeClaim claim, StorageClass storageClass) {
+    private ClaimBindingStep provision(PersistentVolumeClaim claim, StorageClass storageClass) {
         String provisioner = storageClass.getProvisioner();
         if (NOBODY.equals(provisioner)) {
             return Wait.inVain(
@@ -125,14 +125,14 @@ record ClaimPlan(
                             + storageClass.getMetadata().getName() + " has no dynamic provisioner");
         }
         if (!DirectoryProvisioner.PROVISIONER.equals(provisioner)) {
-            return new ClaimStep.RequestExternalProvisioning(provisioner);
+            return new ClaimBindingStep.RequestExternalProvisioning(provisioner);
         }
         Optional<String> refusal = DirectoryProvisioner.refusal(claim, storageClass);
         if (refusal.isPresent()) {
             return Wait.inVain(NOT_MADE, refusal.get());
         }
         return selected.isPresent()
-                ? new ClaimStep.Provision(DirectoryProvisioner.volume(claim, storageClass, selected.get()))
-                : new ClaimStep.Unselect();
+                ? new ClaimBindingStep.Provision(DirectoryProvisioner.volume(claim, storageClass, selected.get()))
+                : new ClaimBindingStep.Unselect();
     }
 }

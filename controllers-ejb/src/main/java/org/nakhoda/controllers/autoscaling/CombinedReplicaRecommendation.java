@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param active whether and why scaling works
  * @param fault what is wrong with the metrics; empty if nothing is
  */
-record Recommendation(
+record CombinedReplicaRecommendation(
         Optional<Integer> replicas,
         String metric,
         List<MetricStatus> statuses,
@@ -23,9 +23,9 @@ record Recommendation(
      *
      * @param present the present number of replicas
      */
-    static Recommendation of(List<ReplicaProposal> proposals, int present) {
+    static CombinedReplicaRecommendation of(List<MetricReplicaProposal> proposals, int present) {
         List<MetricStatus> statuses =
-                proposals.stream().map(ReplicaProposal::status).toList();
+                proposals.stream().map(MetricReplicaProposal::status).toList();
         List<MetricFailureReason> failures = proposals.stream()
                 .flatMap(proposal -> proposal.failure().stream())
                 .toList();
@@ -33,13 +33,13 @@ record Recommendation(
         String fault = failure.map(first -> "invalid metrics (" + failures.size() + " invalid out of "
                         + proposals.size() + "), first error is: " + first.summary())
                 .orElse("");
-        Optional<ReplicaProposal> highest = proposals.stream()
+        Optional<MetricReplicaProposal> highest = proposals.stream()
                 .filter(proposal -> proposal.failure().isEmpty())
                 // of equals the first
                 .reduce((one, other) -> other.replicas() > one.replicas() ? other : one)
                 .filter(proposal -> failure.isEmpty() || proposal.replicas() >= present);
         if (highest.isEmpty()) {
-            return new Recommendation(
+            return new CombinedReplicaRecommendation(
                     Optional.empty(),
                     "",
                     statuses,
@@ -49,7 +49,7 @@ record Recommendation(
                     fault);
         }
         String metric = highest.get().metric();
-        return new Recommendation(
+        return new CombinedReplicaRecommendation(
                 Optional.of(highest.get().replicas()),
                 metric,
                 statuses,

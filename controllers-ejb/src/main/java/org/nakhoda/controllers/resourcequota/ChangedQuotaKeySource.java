@@ -11,7 +11,7 @@ import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.KeySource;
 
 /** Quotas whose bounds are new. What is used changes with every object that is made, and is no reason to count again. */
-record QuotaChanges(Informer<ResourceQuota> quotas) implements KeySource<ObjectName> {
+record ChangedQuotaKeySource(Informer<ResourceQuota> quotas) implements KeySource<ObjectName> {
     @Override
     public CompletionStage<Void> synced() {
         return quotas.synced();

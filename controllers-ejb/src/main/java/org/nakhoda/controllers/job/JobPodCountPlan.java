@@ -21,26 +21,26 @@ import org.nakhoda.controllers.pod.PodStatusAccessors;
  * @param delete which pods are to go, without a failure of theirs
  * @param pause how long to wait before pods may be made again, after failures
  */
-record JobPlan(int create, List<Integer> indexes, List<Pod> delete, Optional<Duration> pause) {
+record JobPodCountPlan(int create, List<Integer> indexes, List<Pod> delete, Optional<Duration> pause) {
     static final int BURST = 500;
 
-    private static JobPlan delete(List<Pod> pods) {
-        return new JobPlan(0, List.of(), pods, Optional.empty());
+    private static JobPodCountPlan delete(List<Pod> pods) {
+        return new JobPodCountPlan(0, List.of(), pods, Optional.empty());
     }
 
-    private static JobPlan create(List<Integer> indexes) {
-        return new JobPlan(indexes.size(), indexes, List.of(), Optional.empty());
+    private static JobPodCountPlan create(List<Integer> indexes) {
+        return new JobPodCountPlan(indexes.size(), indexes, List.of(), Optional.empty());
     }
 
-    private static JobPlan pause(Duration pause) {
-        return new JobPlan(0, List.of(), List.of(), Optional.of(pause));
+    private static JobPodCountPlan pause(Duration pause) {
+        return new JobPodCountPlan(0, List.of(), List.of(), Optional.of(pause));
     }
 
     /**
      * @param pods all of the Job
      * @param pause how long the Job has to wait after its last failures; of no effect where each index waits by itself
      */
-    static JobPlan of(Job job, List<Pod> pods, FinishedPodCounter counters, Duration pause, Instant now) {
+    static JobPodCountPlan of(Job job, List<Pod> pods, FinishedPodCounter counters, Duration pause, Instant now) {
         List<Pod> active = pods.stream().filter(PodStatusAccessors::isActive).toList();
         if (JobAccessors.isSuspended(job)) {
             return delete(active);
@@ -65,7 +65,7 @@ record JobPlan(int create, List<Integer> indexes, List<Pod> delete, Optional<Dur
             return pause(pause);
         }
         if (!JobAccessors.isIndexed(job)) {
-            return new JobPlan(missing, List.of(), List.of(), Optional.empty());
+            return new JobPodCountPlan(missing, List.of(), List.of(), Optional.empty());
         }
         Set<Integer> taken = new HashSet<>();
         active.forEach(pod -> JobAccessors.index(pod).ifPresent(taken::add));
@@ -116,7 +116,7 @@ record JobPlan(int create, List<Integer> indexes, List<Pod> delete, Optional<Dur
     }
 
     /** An index that has failed waits for its own next attempt, and keeps its place meanwhile. */
-    private static JobPlan ready(List<Integer> next, IndexFailures failures, Instant now) {
+    private static JobPodCountPlan ready(List<Integer> next, IndexFailures failures, Instant now) {
         List<Integer> indexes = next.stream()
                 .filter(index -> failures.pause(index, now).isZero())
                 .toList();
@@ -124,6 +124,6 @@ record JobPlan(int create, List<Integer> indexes, List<Pod> delete, Optional<Dur
                 .map(index -> failures.pause(index, now))
                 .filter(pause -> !pause.isZero())
                 .min(Duration::compareTo);
-        return new JobPlan(indexes.size(), indexes, List.of(), shortest);
+        return new JobPodCountPlan(indexes.size(), indexes, List.of(), shortest);
     }
 }

@@ -18,7 +18,7 @@ import org.nakhoda.api.x509.AlternativeNames;
  * Decides which names a node may have in its serving certificate. A node's addresses are its own claim, so it gets only those that
  * are not also the API's, a Service's, a master's or another node's.
  */
-record ServingCertificateNames(
+record ServingCertificateNamePolicy(
         Collection<Node> nodes, List<ApiServerAddresses.Master> masters, List<IpPrefix> serviceRanges) {
     private static final Set<String> API_NAMES =
             Set.of("kubernetes", "kubernetes.default", "localhost", "127.0.0.1", "::1");
@@ -31,7 +31,7 @@ record ServingCertificateNames(
             }
         }
         return Stream.concat(wanted.dns().stream(), wanted.addresses().stream().map(IpAddress::toString))
-                .map(ServingCertificateNames::canonical)
+                .map(ServingCertificateNamePolicy::canonical)
                 .flatMap(name -> objection(node, name).map(why -> name + " " + why).stream())
                 .findFirst();
     }

@@ -8,7 +8,7 @@ import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.volume.VolumeAnnotations;
 
 /** What a PersistentVolume needs next. */
-enum VolumeStep {
+enum VolumeLifecycleStep {
     /** Free, or promised to a claim that may still come. */
     BE_AVAILABLE,
     BE_BOUND,
@@ -20,7 +20,7 @@ enum VolumeStep {
     RECLAIM;
 
     /** @param claim the one that the volume's reference names, by name and uid, as the API has it now */
-    static VolumeStep of(PersistentVolume volume, Optional<PersistentVolumeClaim> claim) {
+    static VolumeLifecycleStep of(PersistentVolume volume, Optional<PersistentVolumeClaim> claim) {
         ObjectReference owner = volume.getSpec().getClaimRef();
         boolean tied =
                 owner != null && owner.getUid() != null && !owner.getUid().isEmpty();

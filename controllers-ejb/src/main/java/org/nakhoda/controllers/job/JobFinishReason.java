@@ -16,7 +16,7 @@ import org.nakhoda.controllers.pod.PodStatusAccessors;
  *
  * @param complete whether it ended well
  */
-record JobCompletion(boolean complete, String reason, String message) {
+record JobFinishReason(boolean complete, String reason, String message) {
     /** The interim condition: the outcome is settled, pods may still have to end. */
     String interimType() {
         return complete ? "SuccessCriteriaMet" : "FailureTarget";
@@ -31,28 +31,28 @@ record JobCompletion(boolean complete, String reason, String message) {
      *
      * @param pods all of the Job
      */
-    static Optional<JobCompletion> of(Job job, List<Pod> pods, FinishedPodCounter counters, Instant now) {
+    static Optional<JobFinishReason> of(Job job, List<Pod> pods, FinishedPodCounter counters, Instant now) {
         for (JobCondition condition : JobAccessors.conditions(job)) {
             if (ConditionAccessor.TRUE.equals(condition.getStatus())
                     && (condition.getType().equals("SuccessCriteriaMet")
                             || condition.getType().equals("FailureTarget"))) {
-                return Optional.of(new JobCompletion(
+                return Optional.of(new JobFinishReason(
                         condition.getType().equals("SuccessCriteriaMet"),
                         condition.getReason(),
                         condition.getMessage()));
             }
         }
-        Optional<JobCompletion> byPolicy = PodFailurePolicyMatcher.failJob(job, pods);
+        Optional<JobFinishReason> byPolicy = PodFailurePolicyMatcher.failJob(job, pods);
         if (byPolicy.isPresent()) {
             return byPolicy;
         }
         if (counters.totalFailed() > JobAccessors.backoffLimit(job) || hasRestartedTooOften(job, pods)) {
             return Optional.of(
-                    new JobCompletion(false, "BackoffLimitExceeded", "Job has reached the specified backoff limit"));
+                    new JobFinishReason(false, "BackoffLimitExceeded", "Job has reached the specified backoff limit"));
         }
         if (deadline(job).filter(due -> !now.isBefore(due)).isPresent()) {
             return Optional.of(
-                    new JobCompletion(false, "DeadlineExceeded", "Job was active longer than specified deadline"));
+                    new JobFinishReason(false, "DeadlineExceeded", "Job was active longer than specified deadline"));
         }
         return byIndexes(job, counters)
                 .or(() -> SuccessPolicyMatcher.met(job, counters.completedIndexes()))
@@ -63,7 +63,7 @@ record JobCompletion(boolean complete, String reason, String message) {
      * A Job that has what it wants is done, even while it is suspended; but no Job ends that has not begun, unless it wants
      * nothing.
      */
-    private static Optional<JobCompletion> byCompletions(Job job, List<Pod> pods, FinishedPodCounter counters) {
+    private static Optional<JobFinishReason> byCompletions(Job job, List<Pod> pods, FinishedPodCounter counters) {
         Integer completions = job.getSpec().getCompletions();
         if (JobAccessors.status(job).getStartTime() == null && (completions == null || completions > 0)) {
             return Optional.empty();
@@ -71,24 +71,24 @@ record JobCompletion(boolean complete, String reason, String message) {
         boolean enough = completions == null ? counters.totalSucceeded() > 0 : counters.totalSucceeded() >= completions;
         return enough && pods.stream().noneMatch(PodStatusAccessors::isActive)
                 ? Optional.of(
-                        new JobCompletion(true, "CompletionsReached", "Reached expected number of succeeded pods"))
+                        new JobFinishReason(true, "CompletionsReached", "Reached expected number of succeeded pods"))
                 : Optional.empty();
     }
 
-    private static Optional<JobCompletion> byIndexes(Job job, FinishedPodCounter counters) {
+    private static Optional<JobFinishReason> byIndexes(Job job, FinishedPodCounter counters) {
         int failed = counters.failedIndexes().size();
         if (!IndexFailures.areCounted(job) || failed == 0) {
             return Optional.empty();
         }
         Integer most = job.getSpec().getMaxFailedIndexes();
         if (most != null && failed > most) {
-            return Optional.of(new JobCompletion(
+            return Optional.of(new JobFinishReason(
                     false,
                     "MaxFailedIndexesExceeded",
                     "Job has exceeded the specified maximal number of failed indexes"));
         }
         return failed + counters.completedIndexes().size() >= job.getSpec().getCompletions()
-                ? Optional.of(new JobCompletion(false, "FailedIndexes", "Job has failed indexes"))
+                ? Optional.of(new JobFinishReason(false, "FailedIndexes", "Job has failed indexes"))
                 : Optional.empty();
     }
 

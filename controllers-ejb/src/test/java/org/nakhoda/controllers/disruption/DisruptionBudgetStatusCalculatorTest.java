@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class DisruptionBudgetStatusTest {
+class DisruptionBudgetStatusCalculatorTest {
     private final List<Pod> pods =
             List.of(readyPod("a", "one", NOON), readyPod("b", "one", NOON), readyPod("c", "one", NOON), pod("d"));
 
@@ -32,7 +32,7 @@ class DisruptionBudgetStatusTest {
     }
 
     private int allowed(IntOrString least, IntOrString most) {
-        return DisruptionBudgetStatus.of(budget(least, most), pods, pods.size(), NOON)
+        return DisruptionBudgetStatusCalculator.of(budget(least, most), pods, pods.size(), NOON)
                 .getDisruptionsAllowed();
     }
 
@@ -54,12 +54,12 @@ class DisruptionBudgetStatusTest {
                 .endStatus()
                 .build();
 
-        PodDisruptionBudgetStatus soon = DisruptionBudgetStatus.of(budget, pods, 4, NOON.plusSeconds(20));
-        PodDisruptionBudgetStatus later = DisruptionBudgetStatus.of(budget, pods, 4, NOON.plusSeconds(120));
+        PodDisruptionBudgetStatus soon = DisruptionBudgetStatusCalculator.of(budget, pods, 4, NOON.plusSeconds(20));
+        PodDisruptionBudgetStatus later = DisruptionBudgetStatusCalculator.of(budget, pods, 4, NOON.plusSeconds(120));
 
         assertThat(soon.getCurrentHealthy()).isEqualTo(2);
         assertThat(soon.getDisruptedPods()).containsOnlyKeys("a");
-        assertThat(DisruptionBudgetStatus.untilRecount(soon, NOON.plusSeconds(20)))
+        assertThat(DisruptionBudgetStatusCalculator.untilRecount(soon, NOON.plusSeconds(20)))
                 .contains(Duration.ofSeconds(100));
         assertThat(later.getCurrentHealthy()).isEqualTo(3);
     }

@@ -15,16 +15,16 @@ import org.nakhoda.client.pod.HostPort;
 import org.nakhoda.client.queue.ObjectName;
 
 /** Finds the node ports and host ports that a load balancer at a node's address must leave alone. Ports are named as by {@link LoadBalancerAddressPlan#port}. */
-final class PortsInUse {
+final class ReservedNodePorts {
     private static final String NODE_PORT = "node-port";
     private static final String HOST_PORT = "host-port";
 
     private final Lister<Service> services;
     private final Lister<Pod> pods;
 
-    PortsInUse(Informer<Service> services, Informer<Pod> pods) {
-        services.index(NODE_PORT, PortsInUse::nodePorts);
-        pods.index(HOST_PORT, PortsInUse::hostPorts);
+    ReservedNodePorts(Informer<Service> services, Informer<Pod> pods) {
+        services.index(NODE_PORT, ReservedNodePorts::nodePorts);
+        pods.index(HOST_PORT, ReservedNodePorts::hostPorts);
         this.services = services;
         this.pods = pods;
     }

@@ -13,8 +13,8 @@ import org.nakhoda.client.meta.Selectors;
 import org.nakhoda.client.queue.ObjectName;
 
 /** Whose business a pod is. */
-public final class PodOwners {
-    private PodOwners() {}
+public final class PodOwnerLookup {
+    private PodOwnerLookup() {}
 
     /** The controlling object of a kind by name; nobody has checked its uid. */
     public static Optional<ObjectName> controllerName(HasMetadata object, String kind) {

@@ -9,8 +9,8 @@ import java.util.List;
  * The next step from old ReplicaSets to the current one: never more pods than wanted plus {@code maxSurge}, never fewer
  * available ones than wanted less {@code maxUnavailable}. Pure; each step waits for what the last one did to show.
  */
-final class RollingUpdate {
-    private RollingUpdate() {}
+final class RollingUpdatePlanner {
+    private RollingUpdatePlanner() {}
 
     /** The size that the current set is to have now, whether it exists already or not. */
     static int currentSize(Deployment deployment, List<ReplicaSet> all, int currentSize) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class IndexSetTest {
+class CompletionIndexSetTest {
     @ParameterizedTest(name = "{0} is read as {1}")
     @CsvSource(
             delimiter = '|',
@@ -19,6 +19,6 @@ class IndexSetTest {
                 "5-3,-1,x,2-x,4 | 4"
             })
     void indexes_below_the_limit_are_taken_from_whatever_somebody_wrote(String text, String indexes) {
-        assertThat(IndexSet.parse(text, 10)).hasToString(indexes);
+        assertThat(CompletionIndexSet.parse(text, 10)).hasToString(indexes);
     }
 }

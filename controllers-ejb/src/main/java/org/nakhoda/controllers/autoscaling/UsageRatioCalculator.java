@@ -3,7 +3,7 @@ package org.nakhoda.controllers.autoscaling;
 import java.util.Map;
 
 /** Compares what pods use with what they are to use. */
-interface UsageRatio {
+interface UsageRatioCalculator {
     /**
      * Where the use of some pods stands.
      *
@@ -20,8 +20,8 @@ interface UsageRatio {
     long assumed(String pod);
 
     /** Each pod is to use so much on average, in thousandths. */
-    static UsageRatio average(long target) {
-        return new UsageRatio() {
+    static UsageRatioCalculator average(long target) {
+        return new UsageRatioCalculator() {
             @Override
             public Level level(Map<String, Long> usage) {
                 long average = sum(usage) / usage.size();
@@ -40,8 +40,8 @@ interface UsageRatio {
      *
      * @param requests of all pods, in thousandths
      */
-    static UsageRatio utilization(int target, Map<String, Long> requests) {
-        return new UsageRatio() {
+    static UsageRatioCalculator utilization(int target, Map<String, Long> requests) {
+        return new UsageRatioCalculator() {
             @Override
             public Level level(Map<String, Long> usage) throws MetricUnavailableException {
                 long requested =

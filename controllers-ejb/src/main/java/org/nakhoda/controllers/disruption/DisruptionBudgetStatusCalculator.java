@@ -21,7 +21,7 @@ import org.nakhoda.client.meta.Timestamps;
 import org.nakhoda.controllers.pod.PodStatusAccessors;
 
 /** The status that a PodDisruptionBudget should have. */
-final class DisruptionBudgetStatus {
+final class DisruptionBudgetStatusCalculator {
     /** After so long an evicted pod that is still there counts as one that stays. */
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
@@ -33,7 +33,7 @@ final class DisruptionBudgetStatus {
             (condition, time) ->
                     new ConditionBuilder(condition).withLastTransitionTime(time).build());
 
-    private DisruptionBudgetStatus() {}
+    private DisruptionBudgetStatusCalculator() {}
 
     /** Whether the budget is a share of the pods that are wanted, so that these have to be known. */
     static boolean isShare(PodDisruptionBudget budget) {

@@ -4,27 +4,27 @@ import io.fabric8.kubernetes.api.model.PersistentVolume;
 import org.nakhoda.client.event.EventRecorder;
 
 /** What a claim needs next. */
-sealed interface ClaimStep {
+sealed interface ClaimBindingStep {
     /** Tie the claim and this volume to each other, where they are not yet. */
-    record Bind(PersistentVolume volume) implements ClaimStep {}
+    record Bind(PersistentVolume volume) implements ClaimBindingStep {}
 
     /** Its volume is gone or another claim's, and it gets no other one. */
-    record MarkLost(String reason, String message) implements ClaimStep {}
+    record MarkLost(String reason, String message) implements ClaimBindingStep {}
 
     /** It named no class and is of the default one from now on. */
-    record AssignDefaultClass(String name) implements ClaimStep {}
+    record AssignDefaultClass(String name) implements ClaimBindingStep {}
 
     /** A volume that is made here, for this claim alone. */
-    record Provision(PersistentVolume volume) implements ClaimStep {}
+    record Provision(PersistentVolume volume) implements ClaimBindingStep {}
 
     /** The node that was chosen for it is gone: the scheduler chooses anew. */
-    record Unselect() implements ClaimStep {}
+    record Unselect() implements ClaimBindingStep {}
 
     /** Tell a provisioner outside of this process that it is its turn. */
-    record RequestExternalProvisioning(String provisioner) implements ClaimStep {}
+    record RequestExternalProvisioning(String provisioner) implements ClaimBindingStep {}
 
     /** Only a change elsewhere can help. */
-    record Wait(EventRecorder.Type type, String reason, String message) implements ClaimStep {
+    record Wait(EventRecorder.Type type, String reason, String message) implements ClaimBindingStep {
         static Wait calmly(String reason, String message) {
             return new Wait(EventRecorder.Type.NORMAL, reason, message);
         }

@@ -16,10 +16,10 @@ import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.controllers.job.JobAccessors;
 
 /** The Jobs of a CronJob. */
-final class CronJobJobs {
+final class JobsOfCronJob {
     private static final String SCHEDULED = "batch.kubernetes.io/cronjob-scheduled-timestamp";
 
-    private CronJobJobs() {}
+    private JobsOfCronJob() {}
 
     /** The Job for a due time. Its name says the time, so that it cannot be made twice. */
     static Job job(CronJob owner, ZonedDateTime due) {
@@ -75,7 +75,7 @@ final class CronJobJobs {
     private static List<Job> beyond(List<Job> jobs, Predicate<Job> which, int limit) {
         List<Job> oldestFirst = jobs.stream()
                 .filter(which)
-                .sorted(Comparator.comparing(CronJobJobs::start)
+                .sorted(Comparator.comparing(JobsOfCronJob::start)
                         .thenComparing(job -> job.getMetadata().getName()))
                 .toList();
         return oldestFirst.subList(0, Math.max(0, oldestFirst.size() - limit));

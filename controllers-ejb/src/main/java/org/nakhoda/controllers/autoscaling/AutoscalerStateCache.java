@@ -16,7 +16,7 @@ import org.nakhoda.client.queue.ObjectName;
  * What is known of each autoscaler from the last evaluation. It can be lost: workloads then become smaller later, not
  * wrongly. Each autoscaler is evaluated by one thread at a time, different ones by several.
  */
-final class AutoscalerStates {
+final class AutoscalerStateCache {
     /** The minimum time between two evaluations of an unchanged autoscaler, whatever queues it. */
     static final Duration PERIOD = Duration.ofSeconds(15);
 

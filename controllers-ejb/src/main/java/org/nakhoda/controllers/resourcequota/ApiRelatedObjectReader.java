@@ -11,11 +11,11 @@ import org.nakhoda.client.write.UntypedObjectClient;
 import tools.jackson.databind.JsonNode;
 
 /** Reads related objects from the API, each at most once during one recount. Uses only lists, as the controller's role allows. */
-final class ApiRelatedObjects implements RelatedObjects {
+final class ApiRelatedObjectReader implements RelatedObjects {
     private final UntypedObjectClient objects;
     private final Map<String, List<JsonNode>> read = new HashMap<>();
 
-    ApiRelatedObjects(UntypedObjectClient objects) {
+    ApiRelatedObjectReader(UntypedObjectClient objects) {
         this.objects = objects;
     }
 

@@ -6,7 +6,7 @@ import java.util.List;
  * For how long nodes should take what they have read of ConfigMaps and Secrets for current: the more nodes, the longer. The
  * bands overlap, so that a node more or less does not change every node.
  */
-final class NodeTtl {
+final class CacheTtlByClusterSize {
     private static final List<Band> BANDS = List.of(
             new Band(0, 100, 0),
             new Band(90, 500, 15),
@@ -20,7 +20,7 @@ final class NodeTtl {
         }
     }
 
-    private NodeTtl() {}
+    private CacheTtlByClusterSize() {}
 
     /** @param present what a node was told before, whatever that is; null if nothing */
     static String seconds(int nodes, String present) {

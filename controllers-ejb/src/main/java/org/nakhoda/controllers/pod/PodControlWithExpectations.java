@@ -19,17 +19,17 @@ import org.nakhoda.client.write.WriteErrors;
  * Makes and removes the pods of one kind's objects, and knows what of that the cache does not show yet: until it does, its pods
  * cannot be counted.
  */
-public final class TrackedPodControl {
+public final class PodControlWithExpectations {
     private final Expectations<ObjectName> expectations;
 
     /** @param kind of the objects that control the pods */
-    public TrackedPodControl(Informer<Pod> pods, String kind, InstantSource clock) {
+    public PodControlWithExpectations(Informer<Pod> pods, String kind, InstantSource clock) {
         expectations = new Expectations<>(clock);
         pods.onChange(change -> observe(change, kind));
     }
 
     private void observe(InformerEvent<Pod> change, String kind) {
-        PodOwners.controllerName(change.latest(), kind).ifPresent(owner -> {
+        PodOwnerLookup.controllerName(change.latest(), kind).ifPresent(owner -> {
             if (change.isAddition()) {
                 expectations.creationObserved(owner);
             }

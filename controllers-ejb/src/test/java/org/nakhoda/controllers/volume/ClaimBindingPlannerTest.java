@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.nakhoda.client.volume.DirectoryVolumeConventions;
 import org.nakhoda.client.volume.VolumeAnnotations;
 
-class ClaimPlanTest {
+class ClaimBindingPlannerTest {
     private static final StorageClass STANDARD = storageClass("standard", DirectoryProvisioner.PROVISIONER, true);
     private static final StorageClass REMOTE = storageClass("remote", "csi.example.com", false);
 
@@ -95,9 +95,9 @@ class ClaimPlanTest {
                 .build();
     }
 
-    private static ClaimStep next(PersistentVolumeClaim claim, PersistentVolume... volumes) {
+    private static ClaimBindingStep next(PersistentVolumeClaim claim, PersistentVolume... volumes) {
         String selected = VolumeAnnotations.of(claim, VolumeAnnotations.SELECTED_NODE);
-        return new ClaimPlan(
+        return new ClaimBindingPlanner(
                         List.of(volumes),
                         List.of(STANDARD, REMOTE),
                         selected.isEmpty() ? Optional.empty() : Optional.of(node(selected, Map.of())),
@@ -105,8 +105,8 @@ class ClaimPlanTest {
                 .next(claim);
     }
 
-    private static String reason(ClaimStep step) {
-        return ((ClaimStep.Wait) step).reason();
+    private static String reason(ClaimBindingStep step) {
+        return ((ClaimBindingStep.Wait) step).reason();
     }
 
     @Test
@@ -116,8 +116,9 @@ class ClaimPlanTest {
         PersistentVolume fitting = volume("fitting", "2Gi", "ReadWriteOnce");
         PersistentVolume shared = volume("shared", "1Gi", "ReadWriteOnce", "ReadWriteMany");
 
-        assertThat(next(claim("", Map.of()), small, shared, large, fitting)).isEqualTo(new ClaimStep.Bind(fitting));
-        assertThat(next(claim("", Map.of()), small, shared)).isEqualTo(new ClaimStep.Bind(shared));
+        assertThat(next(claim("", Map.of()), small, shared, large, fitting))
+                .isEqualTo(new ClaimBindingStep.Bind(fitting));
+        assertThat(next(claim("", Map.of()), small, shared)).isEqualTo(new ClaimBindingStep.Bind(shared));
         assertThat(reason(next(claim("", Map.of()), small))).isEqualTo("FailedBinding");
     }
 
@@ -126,7 +127,7 @@ class ClaimPlanTest {
         PersistentVolume fitting = volume("fitting", "1Gi", "ReadWriteOnce");
         PersistentVolume mine = reserved(volume("mine", "10Gi", "ReadWriteOnce"), "data", null);
 
-        assertThat(next(claim("", Map.of()), fitting, mine)).isEqualTo(new ClaimStep.Bind(mine));
+        assertThat(next(claim("", Map.of()), fitting, mine)).isEqualTo(new ClaimBindingStep.Bind(mine));
         assertThat(reason(next(claim("", Map.of()), reserved(fitting, "other", null))))
                 .isEqualTo("FailedBinding");
         assertThat(reason(next(claim("", Map.of()), reserved(fitting, "data", "an earlier one"))))
@@ -135,7 +136,7 @@ class ClaimPlanTest {
 
     @Test
     void aClaimThatNamesNoClassTakesTheDefaultAndOneThatRefusesClassesDoesNot() {
-        assertThat(next(claim(null, Map.of()))).isEqualTo(new ClaimStep.AssignDefaultClass("standard"));
+        assertThat(next(claim(null, Map.of()))).isEqualTo(new ClaimBindingStep.AssignDefaultClass("standard"));
         assertThat(reason(next(claim("", Map.of())))).isEqualTo("FailedBinding");
         assertThat(reason(next(claim("none", Map.of())))).isEqualTo("ProvisioningFailed");
     }
@@ -144,28 +145,28 @@ class ClaimPlanTest {
     void aClaimOfTheStandardClassGetsADirectoryOnTheNodeOfItsFirstPod() {
         assertThat(reason(next(claim("standard", Map.of())))).isEqualTo("WaitForFirstConsumer");
 
-        ClaimStep step = next(claim("standard", Map.of(VolumeAnnotations.SELECTED_NODE, "n1")));
+        ClaimBindingStep step = next(claim("standard", Map.of(VolumeAnnotations.SELECTED_NODE, "n1")));
 
-        PersistentVolume made = ((ClaimStep.Provision) step).volume();
+        PersistentVolume made = ((ClaimBindingStep.Provision) step).volume();
         assertThat(made.getMetadata().getName()).isEqualTo("pvc-c1");
         assertThat(made.getSpec().getLocal().getPath()).isEqualTo(DirectoryVolumeConventions.path("c1"));
         assertThat(made.getSpec().getPersistentVolumeReclaimPolicy()).isEqualTo("Delete");
         assertThat(next(claim("standard", Map.of(VolumeAnnotations.SELECTED_NODE, "n1")), made))
-                .isEqualTo(new ClaimStep.Bind(made));
+                .isEqualTo(new ClaimBindingStep.Bind(made));
     }
 
     @Test
     void aNodeThatIsGoneIsChosenAnew() {
         PersistentVolumeClaim claim = claim("standard", Map.of(VolumeAnnotations.SELECTED_NODE, "gone"));
 
-        assertThat(new ClaimPlan(List.of(), List.of(STANDARD), Optional.empty(), List.of()).next(claim))
-                .isEqualTo(new ClaimStep.Unselect());
+        assertThat(new ClaimBindingPlanner(List.of(), List.of(STANDARD), Optional.empty(), List.of()).next(claim))
+                .isEqualTo(new ClaimBindingStep.Unselect());
     }
 
     @Test
     void otherClassesAreLeftToTheirProvisioners() {
         assertThat(next(claim("remote", Map.of())))
-                .isEqualTo(new ClaimStep.RequestExternalProvisioning("csi.example.com"));
+                .isEqualTo(new ClaimBindingStep.RequestExternalProvisioning("csi.example.com"));
     }
 
     @Test
@@ -178,10 +179,11 @@ class ClaimPlanTest {
                 .endSpec()
                 .build();
 
-        assertThat(next(bound, own)).isEqualTo(new ClaimStep.Bind(own));
-        assertThat(next(bound, reserved(own, "data", "c1"))).isInstanceOf(ClaimStep.Bind.class);
-        assertThat(next(bound, reserved(own, "data", "c2"))).isInstanceOf(ClaimStep.MarkLost.class);
-        assertThat(next(bound, volume("another", "1Gi", "ReadWriteOnce"))).isInstanceOf(ClaimStep.MarkLost.class);
+        assertThat(next(bound, own)).isEqualTo(new ClaimBindingStep.Bind(own));
+        assertThat(next(bound, reserved(own, "data", "c1"))).isInstanceOf(ClaimBindingStep.Bind.class);
+        assertThat(next(bound, reserved(own, "data", "c2"))).isInstanceOf(ClaimBindingStep.MarkLost.class);
+        assertThat(next(bound, volume("another", "1Gi", "ReadWriteOnce")))
+                .isInstanceOf(ClaimBindingStep.MarkLost.class);
     }
 
     @Test
@@ -189,9 +191,9 @@ class ClaimPlanTest {
         PersistentVolume mine = reserved(volume("mine", "1Gi", "ReadWriteOnce"), "data", null);
         PersistentVolume small = reserved(volume("small", "500Mi", "ReadWriteOnce"), "data", null);
 
-        assertThat(next(claim("standard", Map.of()), mine)).isEqualTo(new ClaimStep.Bind(mine));
+        assertThat(next(claim("standard", Map.of()), mine)).isEqualTo(new ClaimBindingStep.Bind(mine));
         assertThat(reason(next(claim("standard", Map.of()), small))).isEqualTo("WaitForFirstConsumer");
-        assertThat(next(naming("small"), small)).isEqualTo(new ClaimStep.Bind(small));
+        assertThat(next(naming("small"), small)).isEqualTo(new ClaimBindingStep.Bind(small));
     }
 
     private static PersistentVolumeClaim naming(String volume) {
@@ -205,10 +207,11 @@ class ClaimPlanTest {
     @Test
     void aClaimThatNamesAVolumeIsToldWhyItCannotHaveIt() {
         assertThat(next(naming("small"), volume("small", "500Mi", "ReadWriteOnce")))
-                .isEqualTo(ClaimStep.Wait.inVain(
+                .isEqualTo(ClaimBindingStep.Wait.inVain(
                         "VolumeMismatch", "Cannot bind to requested volume \"small\": requested PV is too small"));
         assertThat(next(naming("v"), reserved(volume("v", "1Gi", "ReadWriteOnce"), "other", null)))
-                .isEqualTo(ClaimStep.Wait.inVain("FailedBinding", "volume \"v\" already bound to a different claim."));
+                .isEqualTo(ClaimBindingStep.Wait.inVain(
+                        "FailedBinding", "volume \"v\" already bound to a different claim."));
     }
 
     @Test

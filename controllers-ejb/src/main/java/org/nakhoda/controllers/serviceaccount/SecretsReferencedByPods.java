@@ -10,8 +10,8 @@ import java.util.Set;
  * The Secrets that a pod's spec names, wherever that is: in volumes of any kind, in the environment, for pulling images. All of
  * these places have "secret" in their field's name.
  */
-final class SecretsInUse {
-    private SecretsInUse() {}
+final class SecretsReferencedByPods {
+    private SecretsReferencedByPods() {}
 
     /** @param spec as a tree of maps, lists and plain values */
     static Set<String> of(Object spec) {

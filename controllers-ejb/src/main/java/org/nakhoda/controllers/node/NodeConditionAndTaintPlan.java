@@ -15,7 +15,7 @@ import org.nakhoda.client.meta.ConditionAccessor;
 import org.nakhoda.client.meta.Timestamps;
 
 /** The conditions and taints that a node should have. Pure. */
-final class NodeHealthPlan {
+final class NodeConditionAndTaintPlan {
     static final String READY = "Ready";
     static final String NOT_READY = "node.kubernetes.io/not-ready";
     static final String UNREACHABLE = "node.kubernetes.io/unreachable";
@@ -51,7 +51,7 @@ final class NodeHealthPlan {
             "node.kubernetes.io/pid-pressure",
             "node.kubernetes.io/network-unavailable");
 
-    private NodeHealthPlan() {}
+    private NodeConditionAndTaintPlan() {}
 
     static List<NodeCondition> conditions(Node node) {
         return node.getStatus() == null ? List.of() : node.getStatus().getConditions();

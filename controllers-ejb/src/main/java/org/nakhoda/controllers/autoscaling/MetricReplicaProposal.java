@@ -12,10 +12,10 @@ import java.util.Optional;
  * @param status what the autoscaler's status is to say of it
  * @param failure why it says nothing; the rest means nothing then
  */
-record ReplicaProposal(int replicas, String metric, MetricStatus status, Optional<MetricFailureReason> failure) {
+record MetricReplicaProposal(int replicas, String metric, MetricStatus status, Optional<MetricFailureReason> failure) {
     /** The status keeps the place of a metric that says nothing, for readers find metrics by their place. */
-    static ReplicaProposal none(MetricSpec spec, String why) {
-        return new ReplicaProposal(
+    static MetricReplicaProposal none(MetricSpec spec, String why) {
+        return new MetricReplicaProposal(
                 0, "", new MetricStatusBuilder().withType("").build(), Optional.of(MetricFailureReason.of(spec, why)));
     }
 }

@@ -17,7 +17,7 @@ import org.nakhoda.node.cri.CriClient;
 import org.nakhoda.node.event.PodEvents;
 import org.nakhoda.node.objects.ApiReferencedObjects;
 import org.nakhoda.node.plugin.PluginWatcher;
-import org.nakhoda.node.volume.PodFiles;
+import org.nakhoda.node.volume.PodDirectoryLayout;
 
 /**
  * The dependencies that all of the agent's modules share.
@@ -40,7 +40,7 @@ record AgentContext(
         CriClient cri,
         RuntimeInfo runtime,
         ApiReferencedObjects objects,
-        PodFiles files,
+        PodDirectoryLayout files,
         PluginWatcher plugins,
         PodEvents events,
         OperationMetrics activity,

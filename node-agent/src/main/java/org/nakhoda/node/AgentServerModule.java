@@ -13,17 +13,17 @@ import org.nakhoda.node.cgroup.CgroupStatsReader;
 import org.nakhoda.node.cri.CriClient;
 import org.nakhoda.node.pod.PodStatusSink;
 import org.nakhoda.node.pod.PodWorkers;
-import org.nakhoda.node.runtime.RuntimeReader;
+import org.nakhoda.node.runtime.PodRuntimeStateReader;
 import org.nakhoda.node.server.AgentServer;
-import org.nakhoda.node.server.CertificateAccess;
 import org.nakhoda.node.server.CheckpointEndpoint;
 import org.nakhoda.node.server.ClusterRevocations;
 import org.nakhoda.node.server.ConfigzEndpoint;
 import org.nakhoda.node.server.ContainerLogsEndpoint;
 import org.nakhoda.node.server.DelegatedAuthClient;
 import org.nakhoda.node.server.ExecStdinDrainer;
+import org.nakhoda.node.server.NodeAndPodInfoEndpoints;
 import org.nakhoda.node.server.PodLookup;
-import org.nakhoda.node.server.ReadOnlyEndpoints;
+import org.nakhoda.node.server.RevokedCertificateGuard;
 import org.nakhoda.node.server.StreamingEndpoints;
 import org.nakhoda.node.server.SystemLogsEndpoint;
 import org.nakhoda.node.server.TokenAuthorizer;
@@ -59,7 +59,7 @@ final class AgentServerModule {
                 return workers.all();
             }
         };
-        RuntimeReader reader = new RuntimeReader(cri);
+        PodRuntimeStateReader reader = new PodRuntimeStateReader(cri);
         StatsEndpoints stats = around.keep(new StatsEndpoints(
                 new StatsEndpoints.Sources(
                         cri,
@@ -73,7 +73,7 @@ final class AgentServerModule {
                 settings.nodeName(),
                 clock));
         stats.start();
-        ReadOnlyEndpoints pages = new ReadOnlyEndpoints(
+        NodeAndPodInfoEndpoints pages = new NodeAndPodInfoEndpoints(
                 pods,
                 new ContainerLogsEndpoint(pods, statuses, reader, cri, clock),
                 stats,
@@ -86,7 +86,7 @@ final class AgentServerModule {
                 client.getKubernetesSerialization());
         around.keep(new ExecStdinDrainer(cri, executor)).start();
         TokenAuthorizer tokens = new TokenAuthorizer(new DelegatedAuthClient(client, settings.nodeName()), clock);
-        CertificateAccess certificates =
+        RevokedCertificateGuard certificates =
                 around.keep(new ClusterRevocations(client, executor)).start();
         AgentServer server = around.keep(new AgentServer(
                 identity, tokens, certificates, pages, new StreamingEndpoints(pods, reader, cri), executor));

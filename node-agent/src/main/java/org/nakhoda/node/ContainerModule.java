@@ -7,18 +7,18 @@ import org.nakhoda.config.settings.IsolationSettings;
 import org.nakhoda.config.settings.NodeSettings;
 import org.nakhoda.config.settings.Settings;
 import org.nakhoda.node.cgroup.PodCgroups;
-import org.nakhoda.node.container.ContainerConfigs;
-import org.nakhoda.node.container.ContainerIsolation;
+import org.nakhoda.node.container.ContainerIsolationOptions;
 import org.nakhoda.node.container.ContainerStarter;
+import org.nakhoda.node.container.CriContainerConfigBuilder;
+import org.nakhoda.node.container.EffectiveSecurityContext;
 import org.nakhoda.node.container.LinuxResources;
-import org.nakhoda.node.container.SecurityContexts;
 import org.nakhoda.node.container.SwapLimit;
 import org.nakhoda.node.container.Sysctls;
 import org.nakhoda.node.container.UserNamespaceAllocator;
-import org.nakhoda.node.image.ApiServiceAccounts;
+import org.nakhoda.node.image.ApiServiceAccountReader;
 import org.nakhoda.node.image.CredentialProviders;
+import org.nakhoda.node.image.ImagePullAuthorizationRecords;
 import org.nakhoda.node.image.ImagePullCredentials;
-import org.nakhoda.node.image.ImagePullRecords;
 import org.nakhoda.node.image.ImagePuller;
 import org.nakhoda.node.log.ContainerLogSymlinks;
 import org.nakhoda.node.machine.MachineInfo;
@@ -39,7 +39,7 @@ final class ContainerModule {
     final ImagePuller images;
     final LinuxResources resources;
     final ContainerStarter starter;
-    final ContainerIsolation confinement;
+    final ContainerIsolationOptions confinement;
     private final List<NodeResourceManager> own;
 
     /** @param equipment of all kinds */
@@ -57,8 +57,9 @@ final class ContainerModule {
             LOG.warn("Ignoring swap-behavior LimitedSwap: it requires cgroup v2 with swap accounting");
         }
         own = List.of(handlers, users, swap);
-        confinement = ContainerIsolation.ofThisMachine(new Sysctls(isolation.unsafeSysctls()), handlers::abilities);
-        SecurityContexts security = new SecurityContexts(
+        confinement =
+                ContainerIsolationOptions.ofThisMachine(new Sysctls(isolation.unsafeSysctls()), handlers::abilities);
+        EffectiveSecurityContext security = new EffectiveSecurityContext(
                 List.of(
                         settings.node().kubeletDir().resolve("seccomp"),
                         around.files().node().resolve("seccomp")),
@@ -70,8 +71,8 @@ final class ContainerModule {
         sandboxes = new SandboxManager(around.cri(), around.files(), hostNames, resolution, security, handlers);
         images = puller(around);
         resources = new LinuxResources(MachineInfo.memoryBytes(), cgroups.unified(), swap);
-        ContainerConfigs configs =
-                new ContainerConfigs(around.files(), around.objects(), security, resources, handlers, equipment);
+        CriContainerConfigBuilder configs = new CriContainerConfigBuilder(
+                around.files(), around.objects(), security, resources, handlers, equipment);
         starter = new ContainerStarter(
                 around.cri(),
                 images,
@@ -88,12 +89,12 @@ final class ContainerModule {
     private static ImagePuller puller(AgentContext around) throws IOException {
         NodeSettings node = around.settings().node();
         CredentialProviders providers = new CredentialProviders(
-                node.images(), new ApiServiceAccounts(around.client(), around.objects()), around.clock());
+                node.images(), new ApiServiceAccountReader(around.client(), around.objects()), around.clock());
         return new ImagePuller(
                 around.cri(),
                 new ImagePullCredentials(
                         around.objects(), ImagePullCredentials.nodeFiles(node.kubeletDir()), providers),
-                new ImagePullRecords(around.files().node().resolve("pulls.json"), node.images()),
+                new ImagePullAuthorizationRecords(around.files().node().resolve("pulls.json"), node.images()),
                 node.images().parallelPulls(),
                 around.executor(),
                 around.events(),

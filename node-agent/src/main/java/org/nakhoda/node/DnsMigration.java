@@ -16,9 +16,9 @@ import org.nakhoda.host.certificate.CertificateFiles;
 import org.nakhoda.host.datadir.DnsFiles;
 import org.nakhoda.node.dns.ZonePublisher;
 import org.nakhoda.node.dns.ZoneSource;
-import org.nakhoda.node.firewall.Nftables;
-import org.nakhoda.node.masters.KnownMasters;
-import org.nakhoda.node.proxy.DnsRefusals;
+import org.nakhoda.node.firewall.NftCommand;
+import org.nakhoda.node.masters.MasterAddressTracker;
+import org.nakhoda.node.proxy.DnsRefusalDropChain;
 
 /**
  * Prepares the upgrade from a release whose agent served DNS itself, while that agent still runs. It publishes the zone once, so that the
@@ -35,7 +35,7 @@ final class DnsMigration {
         CertificateFiles known = new CertificateFiles(pki, "kubelet-client");
         IpAddress address = IpAddress.parse(settings.dnsServiceAddress());
         ExecutorService executor = Executors.newCachedThreadPool();
-        try (KnownMasters masters = KnownMasters.of(settings, InstantSource.system());
+        try (MasterAddressTracker masters = MasterAddressTracker.of(settings, InstantSource.system());
                 KubernetesClient client = ClientConfiguration.byCertificate(
                                 settings.apiServer(), pki.resolve("ca.crt"), known.certificate(), known.key())
                         .named("kubelet")
@@ -52,6 +52,6 @@ final class DnsMigration {
         } finally {
             executor.shutdownNow();
         }
-        Nftables.HOST.load(DnsRefusals.additionToTable(address));
+        NftCommand.HOST.load(DnsRefusalDropChain.additionToTable(address));
     }
 }

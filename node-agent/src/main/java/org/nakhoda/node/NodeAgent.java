@@ -39,10 +39,10 @@ import org.nakhoda.node.certificate.NodeCsrClient;
 import org.nakhoda.node.cri.CriClient;
 import org.nakhoda.node.event.PodEvents;
 import org.nakhoda.node.eviction.EvictionManager;
+import org.nakhoda.node.log.ContainerLogRotation;
 import org.nakhoda.node.log.ContainerLogSymlinks;
-import org.nakhoda.node.log.LogRotation;
 import org.nakhoda.node.machine.MachineInfo;
-import org.nakhoda.node.masters.KnownMasters;
+import org.nakhoda.node.masters.MasterAddressTracker;
 import org.nakhoda.node.network.NodeNetwork;
 import org.nakhoda.node.objects.ApiReferencedObjects;
 import org.nakhoda.node.plugin.PluginWatcher;
@@ -56,8 +56,8 @@ import org.nakhoda.node.source.MirrorPodStatusSink;
 import org.nakhoda.node.source.StaticPodSource;
 import org.nakhoda.node.stats.AgentMetrics;
 import org.nakhoda.node.status.PodStatusWriter;
-import org.nakhoda.node.volume.Mounts;
-import org.nakhoda.node.volume.PodFiles;
+import org.nakhoda.node.volume.AgentMounts;
+import org.nakhoda.node.volume.PodDirectoryLayout;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -107,15 +107,15 @@ final class NodeAgent implements AutoCloseable {
 
     void start() throws IOException, InterruptedException, GeneralSecurityException {
         DataPermissions.restrict(settings);
-        PodFiles.of(settings).restrict();
-        Mounts.ensureMemory(PodFiles.of(settings).memory(), 0);
+        PodDirectoryLayout.of(settings).restrict();
+        AgentMounts.ensureMemory(PodDirectoryLayout.of(settings).memory(), 0);
         Path pki = settings.dataDir().resolve("pki");
         CertificateFiles known = new CertificateFiles(pki, "kubelet-client");
         CertificateFiles serving = new CertificateFiles(pki, "kubelet");
         // before anybody reads them: a renewal may have been cut off
         known.current();
         serving.current();
-        KnownMasters masters = opened(KnownMasters.of(settings, clock));
+        MasterAddressTracker masters = opened(MasterAddressTracker.of(settings, clock));
         ClientCertificateReloader identity = new ClientCertificateReloader();
         KubernetesClient client = opened(ClientConfiguration.byCertificate(
                         settings.apiServer(), pki.resolve("ca.crt"), known.certificate(), known.key())
@@ -150,7 +150,7 @@ final class NodeAgent implements AutoCloseable {
                 cri,
                 runtime,
                 objects,
-                PodFiles.of(settings),
+                PodDirectoryLayout.of(settings),
                 opened(new PluginWatcher(settings.node().kubeletDir(), executor, timer)),
                 PodEvents.recordedBy(recorder),
                 activity,
@@ -177,7 +177,7 @@ final class NodeAgent implements AutoCloseable {
         PodLifecycleEventGenerator watch =
                 opened(new PodLifecycleEventGenerator(cri, activity, workers::wake, workers::compare));
         watch.start();
-        opened(new LogRotation(
+        opened(new ContainerLogRotation(
                         cri,
                         parts.files.logs(),
                         new ContainerLogSymlinks(parts.files.logLinks()),
@@ -193,7 +193,7 @@ final class NodeAgent implements AutoCloseable {
                         activity,
                         () -> certificates.map(NodeCertificateManager::ends).orElse(Map.of())));
 
-        NodeStatusModule machine = new NodeStatusModule(around, parts, recorder);
+        NodeRegistrationAndHealthModule machine = new NodeRegistrationAndHealthModule(around, parts, recorder);
         status = Optional.of(machine.registration);
         Node node = machine.register();
         keepCertificates(

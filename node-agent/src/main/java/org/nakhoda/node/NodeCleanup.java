@@ -22,16 +22,16 @@ import org.nakhoda.node.cri.CriException;
 import org.nakhoda.node.cri.v1.Container;
 import org.nakhoda.node.cri.v1.ContainerState;
 import org.nakhoda.node.cri.v1.PodSandbox;
-import org.nakhoda.node.csi.CsiCleanup;
+import org.nakhoda.node.csi.CsiVolumeCleanup;
 import org.nakhoda.node.deviceplugin.DevicePluginRegistrationServer;
 import org.nakhoda.node.grpc.UnixSocketFile;
 import org.nakhoda.node.network.NodeNetwork;
 import org.nakhoda.node.podresources.PodResourcesService;
 import org.nakhoda.node.runtime.RuntimeLabels;
+import org.nakhoda.node.volume.AgentMounts;
 import org.nakhoda.node.volume.DirectoryTrees;
-import org.nakhoda.node.volume.KubeletLayout;
-import org.nakhoda.node.volume.Mounts;
-import org.nakhoda.node.volume.PodFiles;
+import org.nakhoda.node.volume.KubeletVolumePaths;
+import org.nakhoda.node.volume.PodDirectoryLayout;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,14 +54,14 @@ final class NodeCleanup {
 
     /** @throws IOException naming everything that could not be removed */
     void run() throws IOException {
-        PodFiles files = PodFiles.of(settings);
+        PodDirectoryLayout files = PodDirectoryLayout.of(settings);
         Set<String> uids = new TreeSet<>();
         ExecutorService executor = Executors.newCachedThreadPool(task -> {
             Thread thread = new Thread(task, "cleanup");
             thread.setDaemon(true);
             return thread;
         });
-        CsiCleanup csi = new CsiCleanup(settings.node().kubeletDir(), files);
+        CsiVolumeCleanup csi = new CsiVolumeCleanup(settings.node().kubeletDir(), files);
         boolean systemd = false;
         if (Files.exists(NodeAgent.criSocket(settings))) {
             try (CriClient cri = new CriClient(NodeAgent.criSocket(settings), executor)) {
@@ -84,11 +84,11 @@ final class NodeCleanup {
         PodCgroups cgroups = new PodCgroups(Path.of("/sys/fs/cgroup"), settings.cgroupRoot(), systemd);
         for (String uid : uids) {
             attempt("cgroup of pod " + uid, () -> cgroups.remove(uid));
-            attempt("volume mounts of pod " + uid, () -> new KubeletLayout(files.kubelet()).remove(uid));
+            attempt("volume mounts of pod " + uid, () -> new KubeletVolumePaths(files.kubelet()).remove(uid));
         }
         attempt("cgroup limits for all pods", cgroups::forgetTiers);
         attempt("CSI volumes", csi::unmountTheRest);
-        attempt("mounts below " + files.node(), () -> Mounts.removeAll(files.node()));
+        attempt("mounts below " + files.node(), () -> AgentMounts.removeAll(files.node()));
         attempt("pod files", () -> DirectoryTrees.delete(files.pods()));
         attempt("memory volumes", () -> DirectoryTrees.delete(files.memory()));
         attempt("sockets", () -> removeSockets(settings.node().kubeletDir()));

@@ -14,7 +14,7 @@ import org.nakhoda.client.event.EventRecorder;
 import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.pod.ResourceQuantities;
 import org.nakhoda.config.settings.Settings;
-import org.nakhoda.node.cgroup.CpuUnits;
+import org.nakhoda.node.cgroup.CpuShareConversions;
 import org.nakhoda.node.cgroup.PodCgroupLimits;
 import org.nakhoda.node.cgroup.PodCgroups;
 import org.nakhoda.node.container.ContainerStopper;
@@ -24,27 +24,27 @@ import org.nakhoda.node.event.PodEvents;
 import org.nakhoda.node.eviction.NodePressureConditions;
 import org.nakhoda.node.machine.MachineInfo;
 import org.nakhoda.node.pod.NetworkPolicyGate;
-import org.nakhoda.node.pod.NodeIdentity;
+import org.nakhoda.node.pod.NodeInfoForPods;
 import org.nakhoda.node.pod.PodAdmissionCheck;
 import org.nakhoda.node.pod.PodStatusSink;
 import org.nakhoda.node.pod.PodWorkerContext;
 import org.nakhoda.node.pod.PodWorkers;
 import org.nakhoda.node.policy.PolicyEnforcer;
 import org.nakhoda.node.probe.ProbeManager;
-import org.nakhoda.node.resize.PodAllocations;
 import org.nakhoda.node.resize.PodResizer;
+import org.nakhoda.node.resize.PodResourceAllocations;
 import org.nakhoda.node.resourcemanager.CompositeResourceManager;
 import org.nakhoda.node.resourcemanager.NodeResourceManager;
-import org.nakhoda.node.runtime.RuntimeReader;
+import org.nakhoda.node.runtime.PodRuntimeStateReader;
 import org.nakhoda.node.shutdown.GracefulNodeShutdown;
 import org.nakhoda.node.volume.CsiMountedVolumes;
-import org.nakhoda.node.volume.PodFiles;
+import org.nakhoda.node.volume.PodDirectoryLayout;
 
 /** Wires up the dependencies of the pod workers. */
 final class PodWorkersModule {
     static final Path CGROUPS = Path.of("/sys/fs/cgroup");
 
-    final PodFiles files;
+    final PodDirectoryLayout files;
     final NodePressureConditions pressure;
     final GracefulNodeShutdown shutdown;
     final PodCgroups cgroups;
@@ -91,16 +91,16 @@ final class PodWorkersModule {
         kinds.addAll(storage.equipment());
         // last, for they resolve the names of devices that the others have added
         kinds.addAll(new ResourceManagersModule(around).equipment());
-        PodAllocations allocations = new PodAllocations(
+        PodResourceAllocations allocations = new PodResourceAllocations(
                 () -> ResourceQuantities.of(around.objects().allocatable()), around.wake(), equipment);
         PodAdmissionCheck admission = new PodAdmissionChain(around, shutdown, pressure, this::makeRoom);
         PodWorkerContext shared = new PodWorkerContext(
-                new NodeIdentity(
+                new NodeInfoForPods(
                         settings.nodeName(),
                         settings.nodeAddresses(),
                         around.runtime().name()),
                 cri,
-                new RuntimeReader(cri),
+                new PodRuntimeStateReader(cri),
                 containers.sandboxes,
                 containers.hostNames,
                 policies.<NetworkPolicyGate>map(enforcer -> enforcer).orElse(NetworkPolicyGate.ELSEWHERE),
@@ -134,7 +134,7 @@ final class PodWorkersModule {
     private static PodCgroupLimits ofAllPods(ResourceList reserved) {
         long memory = reserved.get("memory").value();
         return new PodCgroupLimits(
-                CpuUnits.shares(
+                CpuShareConversions.shares(
                         1000L * MachineInfo.processors() - reserved.get("cpu").milliValue()),
                 0,
                 memory == 0 ? 0 : Math.max(1, MachineInfo.memoryBytes() - memory));

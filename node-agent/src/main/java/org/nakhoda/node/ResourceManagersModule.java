@@ -18,7 +18,7 @@ import org.nakhoda.config.settings.CpuMemoryTopologySettings.Policy;
 import org.nakhoda.config.settings.CpuMemoryTopologySettings.TopologyPolicy;
 import org.nakhoda.config.settings.NodeSettings;
 import org.nakhoda.node.cdi.CdiDeviceInjector;
-import org.nakhoda.node.cdi.CdiSupport;
+import org.nakhoda.node.cdi.RuntimeCdiSupport;
 import org.nakhoda.node.cpu.CpuManager;
 import org.nakhoda.node.cpu.ReservedCpus;
 import org.nakhoda.node.cpu.SharedCpuPool;
@@ -86,7 +86,7 @@ final class ResourceManagersModule {
                 opened(new SharedCpuPool(own, around.cri(), around.executor(), around.timer(), around.wake()))));
         DraManager claims = claims();
         equipment.add(claims);
-        equipment.add(new CdiDeviceInjector(() -> CdiSupport.of(around.cri()), CdiDeviceInjector.FOLDERS));
+        equipment.add(new CdiDeviceInjector(() -> RuntimeCdiSupport.of(around.cri()), CdiDeviceInjector.FOLDERS));
 
         PodResourcesService.Sources sources =
                 new PodResourcesService.Sources(around.activePods(), inventory, devices, claims, cpus, memory);

@@ -3,17 +3,17 @@ package org.nakhoda.node;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.BiConsumer;
-import org.nakhoda.node.csi.CsiVolumes;
+import org.nakhoda.node.csi.CsiVolumeManager;
 import org.nakhoda.node.resourcemanager.NodeResourceManager;
 import org.nakhoda.node.volume.VolumeManager;
 
 /** Wires up the components that provide pods' volumes. */
 final class VolumesModule {
-    final CsiVolumes drivers;
+    final CsiVolumeManager drivers;
     final VolumeManager volumes;
 
     VolumesModule(AgentContext around, BiConsumer<String, NodeResourceManager.Rejection> fail) throws IOException {
-        drivers = new CsiVolumes(new CsiVolumes.Dependencies(
+        drivers = new CsiVolumeManager(new CsiVolumeManager.Dependencies(
                 around.settings().nodeName(),
                 around.settings().node().kubeletDir(),
                 around.files(),
@@ -29,7 +29,7 @@ final class VolumesModule {
                 around.clock()));
         around.opened().accept(drivers);
         drivers.shareKubeletDirectory();
-        around.plugins().handle(CsiVolumes.PLUGIN_TYPE, drivers.registrar());
+        around.plugins().handle(CsiVolumeManager.PLUGIN_TYPE, drivers.registrar());
         volumes = new VolumeManager(around.files(), around.objects(), around.node(), drivers, around.events());
     }
 

@@ -15,7 +15,7 @@ import org.nakhoda.api.net.IpRange;
 import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.informer.Informers;
 import org.nakhoda.config.settings.Settings;
-import org.nakhoda.node.firewall.NftTableStamp;
+import org.nakhoda.node.firewall.NftTableFingerprint;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,7 +34,7 @@ public final class LoadBalancerAnnouncer implements AutoCloseable {
     private final Informer<Node> nodes;
     private final Informer<Service> services;
     private final Informer<EndpointSlice> slices;
-    private final AnnouncedAddresses link;
+    private final ProxyNeighborAddresses link;
     private final Thread worker = new Thread(this::work, "pool-announcer");
     private final Object lock = new Object();
 
@@ -51,7 +51,7 @@ public final class LoadBalancerAnnouncer implements AutoCloseable {
         this.nodes = informers.of(Node.class);
         this.services = informers.of(Service.class);
         this.slices = informers.of(EndpointSlice.class);
-        this.link = new AnnouncedAddresses(IpAddress.parse(settings.nodeAddress()));
+        this.link = new ProxyNeighborAddresses(IpAddress.parse(settings.nodeAddress()));
         worker.setDaemon(true);
         if (!pool.isEmpty()) {
             services.index(
@@ -84,7 +84,7 @@ public final class LoadBalancerAnnouncer implements AutoCloseable {
         boolean fresh = false;
         try {
             while (!isClosed()) {
-                boolean changed = awaitChange(fresh ? PAUSE : NftTableStamp.CHECK_INTERVAL);
+                boolean changed = awaitChange(fresh ? PAUSE : NftTableFingerprint.CHECK_INTERVAL);
                 if (changed) {
                     won = election.won(nodeName, services.indexed(BALANCED, BALANCED), nodes.all(), this::endpoints);
                 }

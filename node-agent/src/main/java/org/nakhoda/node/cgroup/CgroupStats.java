@@ -32,7 +32,7 @@ public record CgroupStats(Cpu cpu, Memory memory, List<DeviceIo> io, Tasks tasks
     }
 
     /**
-     * @param shares in cgroup v1's measure, see {@link CpuUnits#shares}
+     * @param shares in cgroup v1's measure, see {@link CpuShareConversions#shares}
      * @param quota microseconds in each period of {@code period} microseconds; 0 for no limit
      */
     public record Cpu(

@@ -24,6 +24,8 @@ public interface CgroupStatsReader {
 
     /** @param root where control groups are mounted, {@code /sys/fs/cgroup} */
     static CgroupStatsReader at(Path root) {
-        return Files.exists(root.resolve("cgroup.controllers")) ? new CgroupV2(root) : new CgroupV1(root);
+        return Files.exists(root.resolve("cgroup.controllers"))
+                ? new CgroupV2StatsReader(root)
+                : new CgroupV1StatsReader(root);
     }
 }

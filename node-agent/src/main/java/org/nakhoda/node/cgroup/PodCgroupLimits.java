@@ -9,7 +9,7 @@ import org.nakhoda.client.pod.PodResourceRequirements;
 /**
  * The limits of a pod's cgroup.
  *
- * @param cpuQuota microseconds in each {@link CpuUnits#PERIOD}; 0 for no limit
+ * @param cpuQuota microseconds in each {@link CpuShareConversions#PERIOD}; 0 for no limit
  * @param memoryBytes 0 for no limit
  */
 public record PodCgroupLimits(long cpuShares, long cpuQuota, long memoryBytes) {
@@ -33,12 +33,12 @@ public record PodCgroupLimits(long cpuShares, long cpuQuota, long memoryBytes) {
     public static PodCgroupLimits of(Pod pod) {
         EffectivePodResources needs = PodResourceRequirements.of(pod.getSpec());
         if (needs.qosClass() == QosClass.BEST_EFFORT) {
-            return new PodCgroupLimits(CpuUnits.MIN_SHARES, 0, 0);
+            return new PodCgroupLimits(CpuShareConversions.MIN_SHARES, 0, 0);
         }
         ResourceList limits = needs.limits().only(needs::bounded);
         return new PodCgroupLimits(
-                CpuUnits.shares(needs.requests().get("cpu").milliValue()),
-                CpuUnits.quota(limits.get("cpu").milliValue()),
+                CpuShareConversions.shares(needs.requests().get("cpu").milliValue()),
+                CpuShareConversions.quota(limits.get("cpu").milliValue()),
                 limits.get("memory").value());
     }
 }

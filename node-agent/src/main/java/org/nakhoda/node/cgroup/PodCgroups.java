@@ -70,7 +70,8 @@ public final class PodCgroups {
                 root,
                 below,
                 systemd,
-                new PodCgroupLimits(CpuUnits.shares(1000L * Runtime.getRuntime().availableProcessors()), 0, 0));
+                new PodCgroupLimits(
+                        CpuShareConversions.shares(1000L * Runtime.getRuntime().availableProcessors()), 0, 0));
     }
 
     /** Whether the node has cgroup v2 only. */
@@ -156,7 +157,9 @@ public final class PodCgroups {
                                 .mapToLong(Long::longValue)
                                 .sum()
                         : 0;
-                limit(tier(qos.text().toLowerCase(Locale.ROOT)), new PodCgroupLimits(CpuUnits.bounded(shares), 0, 0));
+                limit(
+                        tier(qos.text().toLowerCase(Locale.ROOT)),
+                        new PodCgroupLimits(CpuShareConversions.bounded(shares), 0, 0));
             }
         }
     }
@@ -171,11 +174,12 @@ public final class PodCgroups {
         if (unified) {
             Path group = make(root, path);
             if (group != null) {
-                set(group, "cpu.weight", Long.toString(CpuUnits.weight(limits.cpuShares())));
+                set(group, "cpu.weight", Long.toString(CpuShareConversions.weight(limits.cpuShares())));
                 set(
                         group,
                         "cpu.max",
-                        (limits.cpuQuota() > 0 ? Long.toString(limits.cpuQuota()) : "max") + " " + CpuUnits.PERIOD);
+                        (limits.cpuQuota() > 0 ? Long.toString(limits.cpuQuota()) : "max") + " "
+                                + CpuShareConversions.PERIOD);
                 set(group, "memory.max", limits.memoryBytes() > 0 ? Long.toString(limits.memoryBytes()) : "max");
             }
             return;

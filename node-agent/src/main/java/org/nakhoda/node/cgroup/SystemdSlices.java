@@ -21,7 +21,7 @@ final class SystemdSlices {
     /** Where systemd keeps what it is told, until the machine's next start and also for slices that are gone. */
     private static final Path TOLD = Path.of("/run/systemd/system.control");
 
-    private static final long PERCENT = CpuUnits.PERIOD / 100;
+    private static final long PERCENT = CpuShareConversions.PERIOD / 100;
 
     private final boolean unified;
     private final Map<String, PodCgroupLimits> told = new ConcurrentHashMap<>();
@@ -61,7 +61,9 @@ final class SystemdSlices {
     /** The quota is rounded up to whole percents: systemd would round it down when it reloads, a small one to none at all. */
     List<String> properties(PodCgroupLimits limits) {
         return List.of(
-                unified ? "CPUWeight=" + CpuUnits.weight(limits.cpuShares()) : "CPUShares=" + limits.cpuShares(),
+                unified
+                        ? "CPUWeight=" + CpuShareConversions.weight(limits.cpuShares())
+                        : "CPUShares=" + limits.cpuShares(),
                 "CPUQuota=" + (limits.cpuQuota() > 0 ? (limits.cpuQuota() + PERCENT - 1) / PERCENT + "%" : ""),
                 (unified ? "MemoryMax=" : "MemoryLimit=")
                         + (limits.memoryBytes() > 0 ? limits.memoryBytes() : "infinity"));

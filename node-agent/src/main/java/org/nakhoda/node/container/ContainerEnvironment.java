@@ -19,8 +19,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.nakhoda.node.objects.ReferencedObjects;
 import org.nakhoda.node.spec.DownwardApi;
+import org.nakhoda.node.volume.SafeVolumeFileReader;
 import org.nakhoda.node.volume.VolumeException;
-import org.nakhoda.node.volume.VolumeFile;
 
 /**
  * A container's environment variables, whose values are bytes. Later ones go before earlier ones of the same name: services, then whole
@@ -36,7 +36,7 @@ final class ContainerEnvironment {
     }
 
     /** @throws ContainerStartException if something that it needs is not there */
-    Map<String, ByteString> of(ContainerConfigs.Inputs in) throws ContainerStartException {
+    Map<String, ByteString> of(CriContainerConfigBuilder.Inputs in) throws ContainerStartException {
         Pod pod = in.pod();
         Container container = in.container();
         String namespace = pod.getMetadata().getNamespace();
@@ -94,7 +94,8 @@ final class ContainerEnvironment {
         }
     }
 
-    private Optional<ByteString> value(ContainerConfigs.Inputs in, EnvVar variable, Map<String, ByteString> known)
+    private Optional<ByteString> value(
+            CriContainerConfigBuilder.Inputs in, EnvVar variable, Map<String, ByteString> known)
             throws ContainerStartException {
         Pod pod = in.pod();
         EnvVarSource from = variable.getValueFrom();
@@ -139,7 +140,7 @@ final class ContainerEnvironment {
             throw ContainerStartException.config("fileKeyRef: the pod has no emptyDir named \"" + volume + "\"");
         }
         try {
-            Optional<byte[]> content = VolumeFile.read(volumes.get(volume), selector.getPath(), LARGEST_FILE);
+            Optional<byte[]> content = SafeVolumeFileReader.read(volumes.get(volume), selector.getPath(), LARGEST_FILE);
             Optional<ByteString> value =
                     content.isEmpty() ? Optional.empty() : EnvFile.value(content.get(), selector.getKey());
             if (value.isEmpty() && !Boolean.TRUE.equals(selector.getOptional())) {

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.nakhoda.node.container.ContainerConfigs.Inputs;
+import org.nakhoda.node.container.CriContainerConfigBuilder.Inputs;
 import org.nakhoda.node.cri.v1.ContainerConfig;
 import org.nakhoda.node.cri.v1.Image;
 import org.nakhoda.node.cri.v1.ImageSpec;
@@ -20,7 +20,7 @@ import org.nakhoda.node.cri.v1.Mount;
 import org.nakhoda.node.cri.v1.MountPropagation;
 import org.nakhoda.node.spec.PodSpecs;
 import org.nakhoda.node.volume.FileModes;
-import org.nakhoda.node.volume.PodFiles;
+import org.nakhoda.node.volume.PodDirectoryLayout;
 import org.nakhoda.node.volume.SubPaths;
 import org.nakhoda.node.volume.VolumeException;
 import org.nakhoda.node.volume.VolumeManager;
@@ -33,9 +33,9 @@ final class ContainerMounts {
     private static final String DEFAULT_MESSAGE_PATH = "/dev/termination-log";
     private static final String HOSTS = "/etc/hosts";
 
-    private final PodFiles files;
+    private final PodDirectoryLayout files;
 
-    ContainerMounts(PodFiles files) {
+    ContainerMounts(PodDirectoryLayout files) {
         this.files = files;
     }
 

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
-import org.nakhoda.node.budget.HeapBudget;
+import org.nakhoda.node.budget.PodWorkerHeapBudget;
 import org.nakhoda.node.cri.CriClient;
 import org.nakhoda.node.cri.CriException;
 import org.nakhoda.node.cri.v1.ContainerConfig;
@@ -27,10 +27,10 @@ import org.nakhoda.node.log.ContainerLogSymlinks;
 
 /** Brings one container from nothing to running: image, configuration, creation, start, and the hook after the start. */
 public final class ContainerStarter {
-    private final HeapBudget budget = new HeapBudget(16 << 20);
+    private final PodWorkerHeapBudget budget = new PodWorkerHeapBudget(16 << 20);
     private final CriClient cri;
     private final ImagePuller images;
-    private final ContainerConfigs configs;
+    private final CriContainerConfigBuilder configs;
     private final ContainerLogSymlinks links;
     private final LifecycleHooks hooks;
     private final PodEvents events;
@@ -39,7 +39,7 @@ public final class ContainerStarter {
     public ContainerStarter(
             CriClient cri,
             ImagePuller images,
-            ContainerConfigs configs,
+            CriContainerConfigBuilder configs,
             ContainerLogSymlinks links,
             PodEvents events,
             ExecutorService executor) {
@@ -70,7 +70,7 @@ public final class ContainerStarter {
     /** The part of the inputs that is known before the image is. */
     @FunctionalInterface
     public interface InputsForImage {
-        ContainerConfigs.Inputs with(Image image);
+        CriContainerConfigBuilder.Inputs with(Image image);
     }
 
     /**
@@ -102,7 +102,7 @@ public final class ContainerStarter {
         });
         Image own = volumes.remove("");
         String id;
-        try (HeapBudget.Lease lease = budget.lease()) {
+        try (PodWorkerHeapBudget.Lease lease = budget.lease()) {
             ContainerConfig config = configure(inputs.with(own), volumes);
             if (!lease.growTo(config.getSerializedSize())) {
                 throw failed(
@@ -166,7 +166,7 @@ public final class ContainerStarter {
         return time.toMillis() < 1000 ? time.toMillis() + "ms" : time.toMillis() / 1000.0 + "s";
     }
 
-    private ContainerConfig configure(ContainerConfigs.Inputs inputs, Map<String, Image> volumes)
+    private ContainerConfig configure(CriContainerConfigBuilder.Inputs inputs, Map<String, Image> volumes)
             throws ContainerStartException {
         try {
             return configs.of(inputs, volumes);

@@ -7,7 +7,7 @@ import org.nakhoda.api.pod.Requirements;
 import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.api.quantity.ResourceList;
 import org.nakhoda.client.pod.PodResourceRequirements;
-import org.nakhoda.node.cgroup.CpuUnits;
+import org.nakhoda.node.cgroup.CpuShareConversions;
 import org.nakhoda.node.cri.v1.HugepageLimit;
 import org.nakhoda.node.cri.v1.LinuxContainerResources;
 import org.nakhoda.node.machine.MachineInfo;
@@ -33,13 +33,13 @@ public final class LinuxResources {
                 .with(own.limits().positive());
         Quantity cpu = limits.get("cpu");
         LinuxContainerResources.Builder resources = LinuxContainerResources.newBuilder()
-                .setCpuShares(CpuUnits.shares(
+                .setCpuShares(CpuShareConversions.shares(
                         (own.requests().has("cpu") ? own.requests().get("cpu") : cpu).milliValue()))
                 .setMemoryLimitInBytes(limits.get("memory").value())
                 .setOomScoreAdj(OomScore.of(pod, container, memoryCapacity));
-        long quota = CpuUnits.quota(cpu.milliValue());
+        long quota = CpuShareConversions.quota(cpu.milliValue());
         if (quota > 0) {
-            resources.setCpuPeriod(CpuUnits.PERIOD).setCpuQuota(quota);
+            resources.setCpuPeriod(CpuShareConversions.PERIOD).setCpuQuota(quota);
         }
         if (unified) {
             // without it the kernel may leave a container half alive

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.nakhoda.node.runtime.HandlerFeatures;
+import org.nakhoda.node.runtime.RuntimeHandlerCapabilities;
 import org.nakhoda.node.spec.PodSpecs;
 import org.nakhoda.node.status.PodStatusInputs.Failure;
 
@@ -20,7 +20,7 @@ public final class RequiredRuntimeFeatures {
 
     private final List<Requirement> needs = new ArrayList<>();
 
-    private record Requirement(String reason, String asked, String remedy, Predicate<HandlerFeatures> met) {}
+    private record Requirement(String reason, String asked, String remedy, Predicate<RuntimeHandlerCapabilities> met) {}
 
     /** @param containers those of the pod that count */
     public RequiredRuntimeFeatures(Pod pod, List<Container> containers) {
@@ -29,14 +29,14 @@ public final class RequiredRuntimeFeatures {
                     UNSUPPORTED,
                     "spec.hostUsers is false",
                     "user namespaces need containerd 2.0 or CRI-O, with runc 1.2 or crun 1.9",
-                    HandlerFeatures::userNamespaces));
+                    RuntimeHandlerCapabilities::userNamespaces));
         }
-        if (SecurityContexts.hasStrictGroups(pod)) {
+        if (EffectiveSecurityContext.hasStrictGroups(pod)) {
             needs.add(new Requirement(
                     "SupplementalGroupsPolicyNotSupported",
                     "spec.securityContext.supplementalGroupsPolicy is Strict",
                     "it needs containerd 2.0 or CRI-O 1.31",
-                    HandlerFeatures::strictGroups));
+                    RuntimeHandlerCapabilities::strictGroups));
         }
         containers.forEach(container -> container.getVolumeMounts().forEach(mount -> add(pod, mount)));
     }
@@ -48,20 +48,20 @@ public final class RequiredRuntimeFeatures {
                     UNSUPPORTED,
                     volume + " uses recursiveReadOnly",
                     "it needs containerd 2.0 or CRI-O 1.30, and Linux 5.12; IfPossible works without them",
-                    HandlerFeatures::recursiveReadOnly));
+                    RuntimeHandlerCapabilities::recursiveReadOnly));
         }
         if (PodSpecs.imageVolume(pod, mount.getName()).isPresent()) {
             needs.add(new Requirement(
                     UNSUPPORTED,
                     volume + " is an image",
                     "image volumes need containerd 2.1 or CRI-O 1.31",
-                    HandlerFeatures::imageVolumes));
+                    RuntimeHandlerCapabilities::imageVolumes));
             if (!ContainerMounts.subPath(mount).isEmpty()) {
                 needs.add(new Requirement(
                         UNSUPPORTED,
                         volume + " is an image with a subPath",
                         "it needs containerd 2.2 or CRI-O 1.33",
-                        HandlerFeatures::imageSubPaths));
+                        RuntimeHandlerCapabilities::imageSubPaths));
             }
         }
     }
@@ -71,7 +71,7 @@ public final class RequiredRuntimeFeatures {
         return needs.isEmpty();
     }
 
-    public Optional<Failure> unmet(HandlerFeatures abilities) {
+    public Optional<Failure> unmet(RuntimeHandlerCapabilities abilities) {
         return needs.stream()
                 .filter(need -> !need.met.test(abilities))
                 .findFirst()

@@ -36,7 +36,7 @@ public record Sysctls(List<String> unsafe) {
     /** By their names with dots. */
     public static Map<String, String> of(Pod pod) {
         Map<String, String> values = new LinkedHashMap<>();
-        for (Sysctl sysctl : SecurityContexts.podContext(pod).getSysctls()) {
+        for (Sysctl sysctl : EffectiveSecurityContext.podContext(pod).getSysctls()) {
             values.put(dotted(sysctl.getName()), sysctl.getValue() == null ? "" : sysctl.getValue());
         }
         return values;

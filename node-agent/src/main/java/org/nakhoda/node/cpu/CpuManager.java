@@ -30,7 +30,7 @@ public final class CpuManager extends CheckpointedHintProvider<CpuManager.CpuAll
     record CpuAllocation(ExclusiveResourceRequest demand, Set<Integer> ids) implements ResourceGrant<Integer> {}
 
     private final NumaTopology hardware;
-    private final CpuAssignment choice;
+    private final CpuSelector choice;
     private final Set<Integer> reserved;
     private final boolean strict;
 
@@ -39,7 +39,7 @@ public final class CpuManager extends CheckpointedHintProvider<CpuManager.CpuAll
             throws IOException {
         super(file, CpuAllocation.class);
         this.hardware = hardware;
-        this.choice = new CpuAssignment(hardware, settings.cpuManagerOptions());
+        this.choice = new CpuSelector(hardware, settings.cpuManagerOptions());
         this.strict = settings.cpuManagerOptions().contains(CpuOption.STRICT_CPU_RESERVATION);
         this.reserved = settings.reservedCpus().isEmpty() ? first(hardware, reservedMillis) : settings.reservedCpus();
         // the settings or the machine have changed: such a container shares until its next start
@@ -48,7 +48,7 @@ public final class CpuManager extends CheckpointedHintProvider<CpuManager.CpuAll
 
     private static Set<Integer> first(NumaTopology hardware, long millis) {
         try {
-            return new CpuAssignment(hardware, Set.of())
+            return new CpuSelector(hardware, Set.of())
                     .take((int) ((millis + 999) / 1000), hardware.ids(), Set.of(), Set.of());
         } catch (InsufficientResourcesException e) {
             throw new IllegalArgumentException(

@@ -1,6 +1,6 @@
 package org.nakhoda.node.csi;
 
-import static org.nakhoda.node.volume.PodFiles.segment;
+import static org.nakhoda.node.volume.PodDirectoryLayout.segment;
 
 import java.io.IOException;
 import java.nio.file.Files;

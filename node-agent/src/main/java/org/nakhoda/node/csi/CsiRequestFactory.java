@@ -25,12 +25,12 @@ import org.nakhoda.node.volume.VolumeException;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Builds the CSI calls for one {@link VolumeRequest}, with the secrets and tokens that the driver is entitled to. Never to be logged.
+ * Builds the CSI calls for one {@link CsiVolumeRequest}, with the secrets and tokens that the driver is entitled to. Never to be logged.
  *
  * @param driver what its CSIDriver says, if there is one
  */
 record CsiRequestFactory(
-        VolumeRequest order, Optional<CSIDriverSpec> driver, Set<Ability> abilities, ApiReferencedObjects objects) {
+        CsiVolumeRequest order, Optional<CSIDriverSpec> driver, Set<Ability> abilities, ApiReferencedObjects objects) {
     private static final String KEY = "csi.storage.k8s.io/";
     private static final long TOKEN_SECONDS = 3600;
 

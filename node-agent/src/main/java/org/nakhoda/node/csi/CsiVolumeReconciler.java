@@ -38,7 +38,7 @@ final class CsiVolumeReconciler implements AutoCloseable {
     private static final int WORKERS = 32;
 
     private final Map<VolumePublication.Key, DesiredState> wishes = new ConcurrentHashMap<>();
-    private final CsiVolumes.Dependencies dependencies;
+    private final CsiVolumeManager.Dependencies dependencies;
     private final VolumePublicationStore publications;
     private final NodeAttachmentTracker attachments;
     private final CsiDriverRegistry drivers;
@@ -71,7 +71,7 @@ final class CsiVolumeReconciler implements AutoCloseable {
     }
 
     CsiVolumeReconciler(
-            CsiVolumes.Dependencies dependencies,
+            CsiVolumeManager.Dependencies dependencies,
             VolumePublicationStore publications,
             NodeAttachmentTracker attachments,
             CsiDriverRegistry drivers,

@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.client.volume.CsiVolumeId;
 import org.nakhoda.config.datadir.PrivateFiles;
-import org.nakhoda.node.volume.PodFiles;
+import org.nakhoda.node.volume.PodDirectoryLayout;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
@@ -92,6 +92,6 @@ final class VolumePublicationStore {
     }
 
     static Path file(Path directory, VolumePublication.Subject subject) {
-        return directory.resolve(PodFiles.segment(subject.podUid() + "_" + subject.volume() + ".json"));
+        return directory.resolve(PodDirectoryLayout.segment(subject.podUid() + "_" + subject.volume() + ".json"));
     }
 }

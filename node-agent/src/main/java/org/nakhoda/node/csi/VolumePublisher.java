@@ -20,14 +20,14 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Stages and publishes a CSI volume for a pod, and maintains it there. Each step can be taken again. One call at a time for a volume. */
 final class VolumePublisher {
-    private final CsiVolumes.Dependencies dependencies;
+    private final CsiVolumeManager.Dependencies dependencies;
     private final CsiMountPaths directory;
     private final VolumePublicationStore publications;
     private final NodeAttachmentTracker attachments;
     private final NodeVolumeExpander growth;
 
     VolumePublisher(
-            CsiVolumes.Dependencies dependencies,
+            CsiVolumeManager.Dependencies dependencies,
             CsiMountPaths directory,
             VolumePublicationStore publications,
             NodeAttachmentTracker attachments) {
@@ -52,7 +52,7 @@ final class VolumePublisher {
     /** @return false if the volume is not attached yet */
     boolean publish(Pod pod, VolumePublication wanted, CsiNodeClient driver) throws IOException, VolumeException {
         CsiRequestFactory requests = requests(pod, wanted, driver);
-        VolumeRequest order = requests.order();
+        CsiVolumeRequest order = requests.order();
         order.checkLifecycle(requests.driver());
         refuseConflicts(order, wanted);
         boolean attaches = !order.isInline()
@@ -119,8 +119,9 @@ final class VolumePublisher {
 
     private CsiRequestFactory requests(Pod pod, VolumePublication publication, CsiNodeClient driver)
             throws CsiDriverException, VolumeException {
-        Volume volume = VolumeRequest.twins(pod, publication.subject().volume()).get(0);
-        VolumeRequest order = VolumeRequest.of(pod, volume, dependencies.objects(), dependencies.node())
+        Volume volume =
+                CsiVolumeRequest.twins(pod, publication.subject().volume()).get(0);
+        CsiVolumeRequest order = CsiVolumeRequest.of(pod, volume, dependencies.objects(), dependencies.node())
                 .filter(fresh -> fresh.subject(directory).id().equals(publication.id()))
                 .orElseThrow(() -> new VolumeException("its claim is now bound to a different volume; delete the pod"));
         return new CsiRequestFactory(
@@ -130,8 +131,8 @@ final class VolumePublisher {
                 dependencies.objects());
     }
 
-    private void refuseConflicts(VolumeRequest order, VolumePublication publication) throws VolumeException {
-        if (order.accessModes().contains(VolumeRequest.ONE_POD)
+    private void refuseConflicts(CsiVolumeRequest order, VolumePublication publication) throws VolumeException {
+        if (order.accessModes().contains(CsiVolumeRequest.ONE_POD)
                 && !publications.beside(publication).isEmpty()) {
             throw new VolumeException(
                     "volume uses the ReadWriteOncePod access mode and is already in use by another pod");
@@ -156,7 +157,7 @@ final class VolumePublisher {
     }
 
     /** Drivers and backup programs read this file of the kubelet's. */
-    private void describe(VolumePublication publication, VolumeRequest order) throws IOException {
+    private void describe(VolumePublication publication, CsiVolumeRequest order) throws IOException {
         if (!publication.subject().block()) {
             ObjectNode data = Json.object()
                     .put("specVolID", publication.subject().name())

@@ -65,7 +65,7 @@ final class DnsServer implements AutoCloseable {
                 loop.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
             }
         };
-        resolver = new Resolver(zone, settings, listeners::containsKey, new SocketTransport(loop), clock);
+        resolver = new Resolver(zone, settings, listeners::containsKey, new UpstreamSocketTransport(loop), clock);
         tcpClients = new DnsTcpHandler(resolver);
     }
 
@@ -103,7 +103,7 @@ final class DnsServer implements AutoCloseable {
                         .option(ChannelOption.SO_RCVBUF, RECEIVE_BUFFER_BYTES)
                         .option(
                                 ChannelOption.RECVBUF_ALLOCATOR,
-                                new FixedRecvByteBufAllocator(DnsClient.MAX_UDP_BYTES)
+                                new FixedRecvByteBufAllocator(QueryingClient.MAX_UDP_BYTES)
                                         .maxMessagesPerRead(DATAGRAMS_PER_READ))
                         .handler(new UdpClients())
                         .bind(address));

@@ -32,7 +32,7 @@ final class DnsTcpHandler extends ChannelInitializer<SocketChannel> {
     private static final int MAX_CONNECTIONS_PER_CLIENT = 32;
 
     /** Of one connection's queries that wait for their turn. Reading pauses while there are any, so few clients get near it. */
-    private static final int MAX_QUEUED_BYTES = 2 * DnsClient.MAX_UDP_BYTES;
+    private static final int MAX_QUEUED_BYTES = 2 * QueryingClient.MAX_UDP_BYTES;
 
     /** Of all responses that clients have not taken. */
     private static final int MAX_UNSENT_BYTES = 16 << 20;
@@ -67,7 +67,7 @@ final class DnsTcpHandler extends ChannelInitializer<SocketChannel> {
         channel.config().setAllowHalfClosure(true).setRecvByteBufAllocator(new FixedRecvByteBufAllocator(1024));
         channel.pipeline()
                 .addLast(
-                        new LengthFieldBasedFrameDecoder(DnsClient.MAX_UDP_BYTES + 2, 0, 2, 0, 2),
+                        new LengthFieldBasedFrameDecoder(QueryingClient.MAX_UDP_BYTES + 2, 0, 2, 0, 2),
                         new Connection(channel, client));
     }
 

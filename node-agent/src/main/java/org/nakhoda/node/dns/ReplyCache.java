@@ -19,7 +19,7 @@ final class ReplyCache {
 
     private final long capacityBytes;
     private final LongSupplier nanoTime;
-    private final Map<Question, Cached> entries = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<QueryCacheKey, Cached> entries = new LinkedHashMap<>(16, 0.75f, true);
     private long bytes;
 
     private record Cached(Reply reply, long storedAt, long bytes) {}
@@ -30,7 +30,7 @@ final class ReplyCache {
     }
 
     /** With the TTL that is left. */
-    Optional<Reply> get(Question question) {
+    Optional<Reply> get(QueryCacheKey question) {
         Cached cached = entries.get(question);
         if (cached == null) {
             return Optional.empty();
@@ -43,7 +43,7 @@ final class ReplyCache {
         return Optional.of(cached.reply().withTtl((int) left));
     }
 
-    void put(Question question, Reply reply) {
+    void put(QueryCacheKey question, Reply reply) {
         if (!cacheable(reply)) {
             return;
         }

@@ -75,7 +75,7 @@ final class Resolver {
             respond.accept(query.refusal());
             return;
         }
-        DnsClient client = DnsClient.of(from, tcp, message);
+        QueryingClient client = QueryingClient.of(from, tcp, message);
         Consumer<Reply> send = reply -> respond.accept(ReplyEncoder.encode(message, reply.shuffled(), client.limit()));
         int rcode = check(message);
         if (rcode != Rcode.NOERROR) {
@@ -83,7 +83,7 @@ final class Resolver {
             return;
         }
         try {
-            resolve(Question.of(message), client, true, send);
+            resolve(QueryCacheKey.of(message), client, true, send);
         } catch (RuntimeException e) {
             if (!e.toString().equals(failure)) {
                 failure = e.toString();
@@ -108,7 +108,7 @@ final class Resolver {
     }
 
     /** @param inZone false for the target of an alias that has left the zone */
-    private void resolve(Question question, DnsClient client, boolean inZone, Consumer<Reply> done) {
+    private void resolve(QueryCacheKey question, QueryingClient client, boolean inZone, Consumer<Reply> done) {
         Name name = question.name();
         Zone zone = zones.get();
         UpstreamForwarder forwarder = forwarders.stream()
@@ -118,7 +118,7 @@ final class Resolver {
         boolean delegated = forwarder.domain().subdomain(zone.domain());
         Reply local = hosts.answer(name, question.type())
                 .or(() -> inZone && !delegated
-                        ? new ClusterRecords(zone).answer(name, question.type())
+                        ? new ClusterZoneResolver(zone).answer(name, question.type())
                         : Optional.empty())
                 .orElse(null);
         if (local == null) {
@@ -128,8 +128,8 @@ final class Resolver {
                 && local.answer().get(local.answer().size() - 1) instanceof CNAMERecord alias) {
             // the client cannot repeat this query over TCP, so it is done here if the response is truncated
             resolve(
-                    Question.of(alias.getTarget(), question.type()),
-                    new DnsClient(client.address(), true, client.udpSize()),
+                    QueryCacheKey.of(alias.getTarget(), question.type()),
+                    new QueryingClient(client.address(), true, client.udpSize()),
                     false,
                     target -> done.accept(local.followedBy(target)));
         } else {
@@ -137,7 +137,8 @@ final class Resolver {
         }
     }
 
-    private void forward(UpstreamForwarder forwarder, Question question, DnsClient client, Consumer<Reply> done) {
+    private void forward(
+            UpstreamForwarder forwarder, QueryCacheKey question, QueryingClient client, Consumer<Reply> done) {
         cache.get(question)
                 .ifPresentOrElse(
                         done,

@@ -63,7 +63,7 @@ final class UpstreamForwarder {
      * @param responded gets a server's response
      * @param failed gets the response code for the client if there is none
      */
-    void ask(Question question, DnsClient client, Consumer<Message> responded, IntConsumer failed) {
+    void ask(QueryCacheKey question, QueryingClient client, Consumer<Message> responded, IntConsumer failed) {
         if (servers.stream().anyMatch(server -> server.recognizeProbe(question))) {
             failed.accept(Rcode.REFUSED);
             return;
@@ -107,13 +107,13 @@ final class UpstreamForwarder {
 
     /** One query's way through the servers. A server that was silent gets another turn while there is time. */
     private final class Attempts {
-        private final Question question;
-        private final DnsClient client;
+        private final QueryCacheKey question;
+        private final QueryingClient client;
         private final long deadline;
         private final Consumer<Optional<Message>> done;
         private final Deque<UpstreamServer> turns = new ArrayDeque<>(usable());
 
-        Attempts(Question question, DnsClient client, long deadline, Consumer<Optional<Message>> done) {
+        Attempts(QueryCacheKey question, QueryingClient client, long deadline, Consumer<Optional<Message>> done) {
             this.question = question;
             this.client = client;
             this.deadline = deadline;

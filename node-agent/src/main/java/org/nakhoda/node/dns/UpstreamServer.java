@@ -78,7 +78,12 @@ final class UpstreamServer {
             return;
         }
         transport.send(
-                address, Question.of(Name.root, Type.NS), DnsClient.MIN_UDP_BYTES, false, CHECK_TIMEOUT, outcome -> {
+                address,
+                QueryCacheKey.of(Name.root, Type.NS),
+                QueryingClient.MIN_UDP_BYTES,
+                false,
+                CHECK_TIMEOUT,
+                outcome -> {
                     if (outcome instanceof UpstreamTransport.Response) {
                         if (down()) {
                             LOG.info("Upstream DNS server {} responds again", this);
@@ -105,7 +110,12 @@ final class UpstreamServer {
         loopProbe = DnsNames.below(
                 domain, Long.toUnsignedString(RANDOM.nextLong()) + "." + Long.toUnsignedString(RANDOM.nextLong()));
         loopProbe.ifPresent(name -> transport.send(
-                address, Question.of(name, Type.HINFO), DnsClient.MIN_UDP_BYTES, false, CHECK_TIMEOUT, outcome -> {
+                address,
+                QueryCacheKey.of(name, Type.HINFO),
+                QueryingClient.MIN_UDP_BYTES,
+                false,
+                CHECK_TIMEOUT,
+                outcome -> {
                     if (looping && !probeReturned) {
                         looping = false;
                         LOG.info("Upstream DNS server {} no longer forwards to cluster DNS", this);
@@ -114,7 +124,7 @@ final class UpstreamServer {
     }
 
     /** @return whether a query that this node has received is the one that it sent to this server to detect a loop */
-    boolean recognizeProbe(Question question) {
+    boolean recognizeProbe(QueryCacheKey question) {
         if (question.type() != Type.HINFO || !loopProbe.equals(Optional.of(question.name()))) {
             return false;
         }

@@ -20,7 +20,7 @@ interface UpstreamTransport {
     /** @param done is called once, on the event loop, after this method has returned */
     void send(
             InetSocketAddress server,
-            Question question,
+            QueryCacheKey question,
             int udpSize,
             boolean tcp,
             Duration timeout,

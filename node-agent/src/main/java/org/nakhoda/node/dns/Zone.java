@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.nakhoda.api.net.IpAddress;
 import org.xbill.DNS.Name;
 
-/** The content of the cluster's domain at one moment. Immutable. {@link ClusterRecords} makes records of it. */
+/** The content of the cluster's domain at one moment. Immutable. {@link ClusterZoneResolver} makes records of it. */
 final class Zone {
     private final Name domain;
     private final long serial;

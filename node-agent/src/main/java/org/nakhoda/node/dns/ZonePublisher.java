@@ -112,14 +112,14 @@ public final class ZonePublisher implements AutoCloseable {
 
     @GuardedBy("lock")
     private List<ObjectWarnings.Warning> write(List<IpAddress> at) throws IOException {
-        ZoneContent content = source.content();
+        ZoneBuilder content = source.content();
         serial = Math.max(serial, Instant.now().getEpochSecond());
         source.snapshot(at, serial, content).write(file);
         nextWriteNanos = System.nanoTime() + pauseAfter(content).toNanos();
         return content.warnings();
     }
 
-    static Duration pauseAfter(ZoneContent content) {
+    static Duration pauseAfter(ZoneBuilder content) {
         long millis = content.bytes() * 1000 / BYTES_PER_SECOND_OF_PAUSE;
         return Duration.ofMillis(Math.max(MIN_PAUSE.toMillis(), Math.min(MAX_PAUSE.toMillis(), millis)));
     }

@@ -29,11 +29,11 @@ public record ZoneSource(
                         .toList());
     }
 
-    ZoneContent content() {
-        return new ZoneContent(services.get(), slices.get(), ZoneContent.BUDGET_BYTES);
+    ZoneBuilder content() {
+        return new ZoneBuilder(services.get(), slices.get(), ZoneBuilder.BUDGET_BYTES);
     }
 
-    ZoneSnapshot snapshot(List<IpAddress> addresses, long serial, ZoneContent content) {
+    ZoneSnapshot snapshot(List<IpAddress> addresses, long serial, ZoneBuilder content) {
         return new ZoneSnapshot(
                 addresses, DnsNames.absolute(domain), serial, List.copyOf(namespaces.get()), content.entries());
     }

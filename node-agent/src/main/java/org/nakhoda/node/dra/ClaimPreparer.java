@@ -18,7 +18,7 @@ import org.nakhoda.node.resourcemanager.AllocationCheckpoint;
  * same claim for each other.
  */
 public final class ClaimPreparer {
-    private final AllocationCheckpoint<PodClaimReference> uses;
+    private final AllocationCheckpoint<ClaimPreparationRecord> uses;
     private final DraDriverRegistry drivers;
     private final ResourceClaimClient api;
     private final String boot;
@@ -30,13 +30,13 @@ public final class ClaimPreparer {
 
     public ClaimPreparer(DraDriverRegistry drivers, ResourceClaimClient api, Path file, String boot)
             throws IOException {
-        this.uses = new AllocationCheckpoint<>(file, PodClaimReference.class);
+        this.uses = new AllocationCheckpoint<>(file, ClaimPreparationRecord.class);
         this.drivers = drivers;
         this.api = api;
         this.boot = boot;
     }
 
-    List<PodClaimReference> of(String uid) {
+    List<ClaimPreparationRecord> of(String uid) {
         return uses.of(uid);
     }
 
@@ -63,7 +63,7 @@ public final class ClaimPreparer {
     void prepare(Pod pod) throws ResourceClaimException {
         String uid = pod.getMetadata().getUid();
         for (PodClaimNames.ClaimName named : missing(pod)) {
-            PodClaimReference use;
+            ClaimPreparationRecord use;
             try {
                 use = PodClaimNames.use(pod, named, api.claim(pod.getMetadata().getNamespace(), named.name()));
             } catch (KubernetesClientException e) {
@@ -74,8 +74,8 @@ public final class ClaimPreparer {
         }
     }
 
-    private void prepare(String uid, PodClaimReference use) throws ResourceClaimException, IOException {
-        Optional<PodClaimReference> shared = uses.all()
+    private void prepare(String uid, ClaimPreparationRecord use) throws ResourceClaimException, IOException {
+        Optional<ClaimPreparationRecord> shared = uses.all()
                 .filter(other ->
                         other.uid().equals(use.uid()) && other.preparedIn().equals(boot))
                 .findFirst();
@@ -89,14 +89,14 @@ public final class ClaimPreparer {
             links.add(drivers.link(driver));
         }
         note(uid, use);
-        List<PodClaimReference.Prepared> devices = new ArrayList<>();
+        List<ClaimPreparationRecord.Prepared> devices = new ArrayList<>();
         for (DraPluginClient link : links) {
             devices.addAll(link.prepare(use));
         }
         note(uid, use.with(devices, boot));
     }
 
-    private void note(String uid, PodClaimReference use) throws IOException {
+    private void note(String uid, ClaimPreparationRecord use) throws IOException {
         if (!of(uid).contains(use)) {
             uses.put(
                     uid,
@@ -106,7 +106,7 @@ public final class ClaimPreparer {
     }
 
     void unprepare(String uid) throws ResourceClaimException {
-        for (PodClaimReference use : of(uid)) {
+        for (ClaimPreparationRecord use : of(uid)) {
             alone(use, () -> {
                 if (uses.all().filter(other -> other.uid().equals(use.uid())).count() == 1) {
                     note(uid, use.with(List.of(), ""));
@@ -121,7 +121,7 @@ public final class ClaimPreparer {
         }
     }
 
-    private void alone(PodClaimReference use, Step step) throws ResourceClaimException {
+    private void alone(ClaimPreparationRecord use, Step step) throws ResourceClaimException {
         CompletableFuture<Void> done = new CompletableFuture<>();
         for (CompletableFuture<Void> other; (other = busy.putIfAbsent(use.uid(), done)) != null; ) {
             other.join();

@@ -56,7 +56,7 @@ final class DeviceHealth {
         return known.values().removeIf(said -> said.until.isBefore(now));
     }
 
-    ResourceHealth of(PodClaimReference.Prepared device) {
+    ResourceHealth of(ClaimPreparationRecord.Prepared device) {
         Optional<ReportedHealth> said =
                 Optional.ofNullable(known.get(new Name(device.driver(), device.pool(), device.device())));
         return new ResourceHealthBuilder()

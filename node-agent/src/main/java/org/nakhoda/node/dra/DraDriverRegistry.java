@@ -82,7 +82,7 @@ public final class DraDriverRegistry implements PluginHandler, AutoCloseable {
                         () -> new ResourceClaimException("DRA driver " + name + " is not registered on this node"));
     }
 
-    ResourceHealth health(PodClaimReference.Prepared device) {
+    ResourceHealth health(ClaimPreparationRecord.Prepared device) {
         return health.of(device);
     }
 

@@ -91,7 +91,7 @@ public final class DraManager implements NodeResourceManager {
     }
 
     /** The container's claims, each with the devices that it gets of them. */
-    public List<PodClaimReference> of(Pod pod, Container container) {
+    public List<ClaimPreparationRecord> of(Pod pod, Container container) {
         return preparations.of(pod.getMetadata().getUid()).stream()
                 .map(use -> use.narrowedTo(PodClaimNames.requests(pod, container, use.alias())))
                 .filter(use -> !use.devices().isEmpty())
@@ -108,7 +108,7 @@ public final class DraManager implements NodeResourceManager {
 
     @Override
     public void report(Pod pod, PodStatus status) {
-        for (PodClaimReference use : preparations.of(pod.getMetadata().getUid())) {
+        for (ClaimPreparationRecord use : preparations.of(pod.getMetadata().getUid())) {
             if (use.devices().isEmpty() || use.alias().equals(PodClaimNames.EXTENDED)) {
                 continue;
             }
@@ -123,7 +123,7 @@ public final class DraManager implements NodeResourceManager {
     }
 
     /** Of several devices that go by one id, the worst speaks. */
-    private List<ResourceHealth> health(PodClaimReference use) {
+    private List<ResourceHealth> health(ClaimPreparationRecord use) {
         List<String> worse = List.of("Healthy", "Unknown", "Unhealthy");
         return List.copyOf(use.devices().stream()
                 .map(drivers::health)

@@ -50,13 +50,13 @@ final class DraPluginClient implements AutoCloseable {
         return UnixSocketFile.listens(plugin.endpoint());
     }
 
-    List<PodClaimReference.Prepared> prepare(PodClaimReference claim) throws ResourceClaimException {
+    List<ClaimPreparationRecord.Prepared> prepare(ClaimPreparationRecord claim) throws ResourceClaimException {
         PrepareResponse.Outcome outcome = call(DRAPluginGrpc.getNodePrepareResourcesMethod(), claim)
                 .getClaimsMap()
                 .get(claim.uid());
         check("prepare", claim, Optional.ofNullable(outcome).map(PrepareResponse.Outcome::getError));
         return outcome.getDevicesList().stream()
-                .map(device -> new PodClaimReference.Prepared(
+                .map(device -> new ClaimPreparationRecord.Prepared(
                         plugin.name(),
                         device.getPoolName(),
                         device.getDeviceName(),
@@ -66,14 +66,15 @@ final class DraPluginClient implements AutoCloseable {
                 .toList();
     }
 
-    void unprepare(PodClaimReference claim) throws ResourceClaimException {
+    void unprepare(ClaimPreparationRecord claim) throws ResourceClaimException {
         UnprepareResponse.Outcome outcome = call(DRAPluginGrpc.getNodeUnprepareResourcesMethod(), claim)
                 .getClaimsMap()
                 .get(claim.uid());
         check("unprepare", claim, Optional.ofNullable(outcome).map(UnprepareResponse.Outcome::getError));
     }
 
-    private void check(String verb, PodClaimReference claim, Optional<String> error) throws ResourceClaimException {
+    private void check(String verb, ClaimPreparationRecord claim, Optional<String> error)
+            throws ResourceClaimException {
         String fault = error.orElse("its response does not include the claim");
         if (!fault.isEmpty()) {
             throw new ResourceClaimException("DRA driver " + plugin.name() + " failed to " + verb + " ResourceClaim "
@@ -81,7 +82,7 @@ final class DraPluginClient implements AutoCloseable {
         }
     }
 
-    private <R> R call(MethodDescriptor<ClaimsRequest, R> method, PodClaimReference claim)
+    private <R> R call(MethodDescriptor<ClaimsRequest, R> method, ClaimPreparationRecord claim)
             throws ResourceClaimException {
         ClaimsRequest request = ClaimsRequest.newBuilder()
                 .addClaims(ClaimsRequest.Claim.newBuilder()

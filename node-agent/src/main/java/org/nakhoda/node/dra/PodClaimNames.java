@@ -55,7 +55,7 @@ final class PodClaimNames {
     }
 
     /** @param claim as the API has it */
-    static PodClaimReference use(Pod pod, ClaimName named, Optional<ResourceClaim> claim)
+    static ClaimPreparationRecord use(Pod pod, ClaimName named, Optional<ResourceClaim> claim)
             throws ResourceClaimException {
         String uid = pod.getMetadata().getUid();
         String it = "ResourceClaim " + named.name;
@@ -76,7 +76,7 @@ final class PodClaimNames {
                 .map(DeviceRequestAllocationResult::getDriver)
                 .distinct()
                 .toList();
-        return new PodClaimReference(
+        return new ClaimPreparationRecord(
                 named.alias, metadata.getNamespace(), named.name, metadata.getUid(), drivers, List.of(), "");
     }
 

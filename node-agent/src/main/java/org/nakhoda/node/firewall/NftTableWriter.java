@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 public final class NftTableWriter {
     private static final Logger LOG = LoggerFactory.getLogger(NftTableWriter.class);
 
-    private final Nftables nft;
+    private final NftCommand nft;
     private final Object tableLock = new Object();
 
     /** The last table that the kernel accepted; null before the first. */
@@ -24,22 +24,25 @@ public final class NftTableWriter {
     @GuardedBy("tableLock")
     private long replacedAt;
 
-    private record Stamped(NftTable table, NftTableStamp stamp) {
+    private record Stamped(NftTable table, NftTableFingerprint stamp) {
         /** An empty table protects nothing, so it needs no stamp. */
         static Stamped of(NftTable plain) {
-            NftTableStamp stamp = new NftTableStamp(plain.hashCode());
+            NftTableFingerprint stamp = new NftTableFingerprint(plain.hashCode());
             if (plain.chains().isEmpty()) {
                 return new Stamped(plain, stamp);
             }
             NftTable table = new NftTable(plain.name(), new TreeMap<>(plain.chains()), new TreeMap<>(plain.sets()));
-            table.chains().put(NftTableStamp.ANCHOR, NftTable.Chain.of(List.of(NftTableStamp.ANCHOR_RULE)));
-            table.sets().put(NftTableStamp.ANCHOR, NftTable.Elements.set(NftTableStamp.SET_TYPE, List.<String>of()));
-            table.sets().put(stamp.setName(), NftTable.Elements.set(NftTableStamp.SET_TYPE, List.<String>of()));
+            table.chains().put(NftTableFingerprint.ANCHOR, NftTable.Chain.of(List.of(NftTableFingerprint.ANCHOR_RULE)));
+            table.sets()
+                    .put(
+                            NftTableFingerprint.ANCHOR,
+                            NftTable.Elements.set(NftTableFingerprint.SET_TYPE, List.<String>of()));
+            table.sets().put(stamp.setName(), NftTable.Elements.set(NftTableFingerprint.SET_TYPE, List.<String>of()));
             return new Stamped(table, stamp);
         }
     }
 
-    public NftTableWriter(Nftables nft) {
+    public NftTableWriter(NftCommand nft) {
         this.nft = nft;
     }
 
@@ -84,7 +87,7 @@ public final class NftTableWriter {
                 replace(applied);
                 return true;
             }
-            if (System.nanoTime() - replacedAt > NftTableStamp.REWRITE_INTERVAL.toNanos()) {
+            if (System.nanoTime() - replacedAt > NftTableFingerprint.REWRITE_INTERVAL.toNanos()) {
                 replace(applied);
             }
             return false;
@@ -113,6 +116,6 @@ public final class NftTableWriter {
 
     /** Takes a table away. */
     public static void remove(String table) throws IOException {
-        Nftables.HOST.load(NftTable.removal(table));
+        NftCommand.HOST.load(NftTable.removal(table));
     }
 }

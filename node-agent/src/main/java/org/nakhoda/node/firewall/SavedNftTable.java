@@ -24,7 +24,7 @@ public final class SavedNftTable {
     /** Limits the cost in a cluster whose endpoints change all the time. */
     private static final Duration SAVE_INTERVAL = Duration.ofSeconds(10);
 
-    private final Nftables nft;
+    private final NftCommand nft;
     private final String table;
     private final Path file;
     private final Object lock = new Object();
@@ -33,7 +33,7 @@ public final class SavedNftTable {
     private boolean restoring = true;
 
     @GuardedBy("lock")
-    private Optional<NftTableStamp> saved = Optional.empty();
+    private Optional<NftTableFingerprint> saved = Optional.empty();
 
     @GuardedBy("lock")
     private long nextSave = System.nanoTime();
@@ -47,7 +47,7 @@ public final class SavedNftTable {
      * @param table with its family, such as {@code inet filter}
      * @param directory in a memory file system, because the rules are wrong after a reboot
      */
-    public SavedNftTable(Nftables nft, String table, Path directory) {
+    public SavedNftTable(NftCommand nft, String table, Path directory) {
         this.nft = nft;
         this.table = table;
         this.file = directory.resolve(table.replace(' ', '-') + ".nft");
@@ -56,7 +56,7 @@ public final class SavedNftTable {
     /** Checks the table periodically until {@link #stopRestoring}. */
     public void startRestoring(Executor executor) {
         executor.execute(() -> keepRestoring(CompletableFuture.delayedExecutor(
-                NftTableStamp.CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS, executor)));
+                NftTableFingerprint.CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS, executor)));
     }
 
     private void keepRestoring(Executor later) {
@@ -69,7 +69,7 @@ public final class SavedNftTable {
     public boolean restore() {
         synchronized (lock) {
             try {
-                if (restoring && Files.exists(file) && !NftTableStamp.isPresent(nft, table)) {
+                if (restoring && Files.exists(file) && !NftTableFingerprint.isPresent(nft, table)) {
                     LOG.warn("Another program removed nftables table {}, restoring the previous agent's rules", table);
                     nft.load(Files.readString(file));
                 }
@@ -88,7 +88,7 @@ public final class SavedNftTable {
     }
 
     /** Does nothing if the copy is up to date or recent, so it has to be called periodically. A failure keeps the earlier copy. */
-    public void save(NftTableStamp stamp, Content content) {
+    public void save(NftTableFingerprint stamp, Content content) {
         synchronized (lock) {
             if (saved.equals(Optional.of(stamp)) || System.nanoTime() - nextSave < 0) {
                 return;

@@ -12,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** One image pull: tries each credential in turn, and records the one that worked. */
-record ImagePullAttempt(CriClient cri, ImagePullCredentials credentials, ImagePullRecords records) {
+record ImagePullAttempt(CriClient cri, ImagePullCredentials credentials, ImagePullAuthorizationRecords records) {
     private static final Logger LOG = LoggerFactory.getLogger(ImagePullAttempt.class);
 
     /**

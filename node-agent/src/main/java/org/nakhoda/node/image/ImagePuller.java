@@ -40,7 +40,7 @@ public final class ImagePuller {
     private final Object lock = new Object();
     private final CriClient cri;
     private final ImagePullCredentials credentials;
-    private final ImagePullRecords records;
+    private final ImagePullAuthorizationRecords records;
     private final ImagePullAttempt registries;
     private final ImagePullQueue queue;
     private final PodEvents events;
@@ -107,7 +107,7 @@ public final class ImagePuller {
     public ImagePuller(
             CriClient cri,
             ImagePullCredentials credentials,
-            ImagePullRecords records,
+            ImagePullAuthorizationRecords records,
             int most,
             Executor executor,
             PodEvents events,

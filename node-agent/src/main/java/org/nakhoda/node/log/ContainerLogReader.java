@@ -70,13 +70,13 @@ public final class ContainerLogReader {
         try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "r")) {
             long start = Math.max(0, file.length() - TAIL_WINDOW);
             file.seek(start);
-            LineReader reader = new LineReader(file);
+            GrowingFileLineReader reader = new GrowingFileLineReader(file);
             if (start > 0) {
                 reader.next(); // the rest of an entry that starts before the window
             }
             for (byte[] line = reader.next(); line != null; line = reader.next()) {
                 byte[] more = LogLine.parse(line)
-                        .map(entry -> LogFormat.render(entry, false))
+                        .map(entry -> LogOutputFormatter.render(entry, false))
                         .orElse(new byte[0]);
                 byte[] joined = Arrays.copyOf(text, text.length + more.length);
                 System.arraycopy(more, 0, joined, text.length, more.length);

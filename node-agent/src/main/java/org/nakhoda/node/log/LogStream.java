@@ -54,7 +54,7 @@ public final class LogStream {
                 file.seek(
                         ContainerLogReader.startOfLast(file, options.tailLines().get()));
             }
-            LineReader reader = new LineReader(file);
+            GrowingFileLineReader reader = new GrowingFileLineReader(file);
             boolean following = options.follow();
             while (left > 0) {
                 boolean alive = following && running.getAsBoolean();
@@ -72,7 +72,7 @@ public final class LogStream {
                     sink.flush();
                     log.close();
                     log = OpenLog.of(path);
-                    reader = new LineReader(log.file());
+                    reader = new GrowingFileLineReader(log.file());
                 } else if (!alive) {
                     finish(reader);
                     return;
@@ -133,7 +133,7 @@ public final class LogStream {
     }
 
     /** A runtime that was killed has left its last line unfinished, and that is often the one that tells why. */
-    private void finish(LineReader reader) throws IOException {
+    private void finish(GrowingFileLineReader reader) throws IOException {
         Optional<LogLine> last = LogLine.parse(reader.rest()).filter(this::wanted);
         if (last.isPresent() && !running.getAsBoolean()) {
             emit(last.get());
@@ -142,7 +142,7 @@ public final class LogStream {
     }
 
     /** @return whether more is wanted */
-    private boolean drain(LineReader reader) throws IOException {
+    private boolean drain(GrowingFileLineReader reader) throws IOException {
         for (byte[] bytes = reader.next(); bytes != null; bytes = reader.next()) {
             Optional<LogLine> line = LogLine.parse(bytes);
             if (line.isPresent() && wanted(line.get()) && !emit(line.get())) {
@@ -160,7 +160,7 @@ public final class LogStream {
 
     private boolean emit(LogLine line) throws IOException {
         // the time stands once, before the line's first part
-        byte[] bytes = LogFormat.render(line, options.timestamps() && !continued);
+        byte[] bytes = LogOutputFormatter.render(line, options.timestamps() && !continued);
         continued = line.partial();
         if (bytes.length > left) {
             bytes = Arrays.copyOf(bytes, (int) left);

@@ -12,7 +12,7 @@ import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.api.net.IpPrefix;
 import org.nakhoda.api.net.IpRange;
 import org.nakhoda.host.process.HostCommand;
-import org.nakhoda.node.network.NetworkState.Route;
+import org.nakhoda.node.network.KernelNetworkState.Route;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,7 +24,7 @@ final class NetworkRepair {
     private static final Logger LOG = LoggerFactory.getLogger(NetworkRepair.class);
 
     /** The state that a setup left unchanged; null while there is none. */
-    private NetworkState verified;
+    private KernelNetworkState verified;
 
     private Set<String> options = Set.of();
 
@@ -44,9 +44,9 @@ final class NetworkRepair {
 
     /** @param podCidrs this node's; none if another network connects the pods */
     void run(List<IpRange> podCidrs, Setup setup) throws IOException {
-        List<Route> routes = NetworkState.readRoutes();
+        List<Route> routes = KernelNetworkState.readRoutes();
         restorePodRoutes(routes, podCidrs);
-        NetworkState before = NetworkState.read(routes, options);
+        KernelNetworkState before = KernelNetworkState.read(routes, options);
         if (before.equals(verified)) {
             return;
         }
@@ -54,7 +54,7 @@ final class NetworkRepair {
         options = setup.run();
         // A state after a setup that changed something may already contain the next foreign change, so the next pass
         // runs it again.
-        if (before.equals(NetworkState.read(NetworkState.readRoutes(), options))) {
+        if (before.equals(KernelNetworkState.read(KernelNetworkState.readRoutes(), options))) {
             verified = before;
         }
     }
@@ -96,7 +96,7 @@ final class NetworkRepair {
             // "add" fails if a new pod has got the address meanwhile
             for (String command : List.of(
                     "link set " + link + " up",
-                    NodeBridge.addition(gateway, link),
+                    NodeAddressDevice.addition(gateway, link),
                     "route add " + IpPrefix.of(pod) + " dev " + link)) {
                 HostCommand.run(("ip " + command).split(" "));
             }

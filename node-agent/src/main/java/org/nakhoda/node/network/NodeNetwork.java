@@ -29,12 +29,12 @@ import org.nakhoda.config.datadir.DataDirectoryLayout;
 import org.nakhoda.config.settings.Settings;
 import org.nakhoda.host.datadir.DnsFiles;
 import org.nakhoda.node.balancer.LoadBalancerAnnouncer;
-import org.nakhoda.node.dns.DnsAddresses;
+import org.nakhoda.node.dns.DnsListenAddresses;
 import org.nakhoda.node.dns.ZonePublisher;
 import org.nakhoda.node.dns.ZoneSource;
 import org.nakhoda.node.event.ObjectWarnings;
-import org.nakhoda.node.firewall.ForwardRules;
-import org.nakhoda.node.firewall.NftTableStamp;
+import org.nakhoda.node.firewall.IptablesForwardRules;
+import org.nakhoda.node.firewall.NftTableFingerprint;
 import org.nakhoda.node.policy.PolicyEnforcer;
 import org.nakhoda.node.proxy.ServiceProxy;
 import org.slf4j.Logger;
@@ -54,9 +54,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class NodeNetwork implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeNetwork.class);
-    private static final Backoff RETRY = new Backoff(Duration.ofMillis(500), NftTableStamp.CHECK_INTERVAL);
+    private static final Backoff RETRY = new Backoff(Duration.ofMillis(500), NftTableFingerprint.CHECK_INTERVAL);
 
-    /** For what {@link NetworkState} does not show: the CNI configuration, and a route that could not be set. */
+    /** For what {@link KernelNetworkState} does not show: the CNI configuration, and a route that could not be set. */
     private static final Duration FULL_SETUP_INTERVAL = Duration.ofMinutes(1);
 
     private final Settings settings;
@@ -91,7 +91,7 @@ public final class NodeNetwork implements AutoCloseable {
                         "node-network",
                         node -> {
                             update();
-                            return Result.after(NftTableStamp.CHECK_INTERVAL);
+                            return Result.after(NftTableFingerprint.CHECK_INTERVAL);
                         },
                         executor)
                 .queue(() -> new WorkQueue<>(RETRY))
@@ -105,7 +105,7 @@ public final class NodeNetwork implements AutoCloseable {
         informers.of(Node.class).onChange(change -> nodesChanged());
         informers.of(Service.class).onChange(change -> {
             dns.changed();
-            if (DnsAddresses.dependOn(change.latest())) {
+            if (DnsListenAddresses.dependOn(change.latest())) {
                 nodesChanged();
             }
         });
@@ -145,7 +145,7 @@ public final class NodeNetwork implements AutoCloseable {
     }
 
     private Optional<Plan> plan(UplinkInterface uplink) {
-        List<IpAddress> addresses = DnsAddresses.of(settings.dnsServiceAddress(), informers.of(Service.class));
+        List<IpAddress> addresses = DnsListenAddresses.of(settings.dnsServiceAddress(), informers.of(Service.class));
         if (!settings.ownNetwork()) {
             return Optional.of(new Plan(List.of(), addresses, uplink, new TreeMap<>()));
         }
@@ -197,12 +197,13 @@ public final class NodeNetwork implements AutoCloseable {
     private Set<String> setUp() throws IOException {
         setUpAt = System.nanoTime();
         if (!settings.ownNetwork()) {
-            Set<String> options =
-                    new ServiceInterface(settings.serviceCidrs(), plan.dnsAddresses()).ensure(settings.nodeAddresses());
+            Set<String> options = new ServiceOnlyNetworkSetup(settings.serviceCidrs(), plan.dnsAddresses())
+                    .ensure(settings.nodeAddresses());
             dns.serveAt(plan.dnsAddresses());
             return options;
         }
-        Set<String> options = new NodeBridge(settings.clusterCidrs(), settings.serviceCidrs(), plan.dnsAddresses())
+        Set<String> options = new NodeAddressDevice(
+                        settings.clusterCidrs(), settings.serviceCidrs(), plan.dnsAddresses())
                 .ensure(plan.podCidrs());
         dns.serveAt(plan.dnsAddresses());
         boolean wrapped = plan.peers().values().stream().anyMatch(peer -> !peer.sameLink());
@@ -211,7 +212,7 @@ public final class NodeNetwork implements AutoCloseable {
                 plan.podCidrs(),
                 settings.dataDir().resolve("cni/addresses"),
                 plan.uplink().mtu() - (wrapped ? NodeRoutes.VXLAN_OVERHEAD : 0));
-        ForwardRules.HOST.ensure(settings.clusterCidrs());
+        IptablesForwardRules.HOST.ensure(settings.clusterCidrs());
         NodeRoutes.update(plan.peers(), plan.uplink(), plan.podCidrs());
         return options;
     }
@@ -229,7 +230,7 @@ public final class NodeNetwork implements AutoCloseable {
         ServiceProxy.removeRules();
         PolicyEnforcer.removeRules();
         NodeRoutes.remove(settings.clusterCidrs());
-        NodeBridge.remove(settings.clusterCidrs());
-        ForwardRules.HOST.remove(settings.clusterCidrs());
+        NodeAddressDevice.remove(settings.clusterCidrs());
+        IptablesForwardRules.HOST.remove(settings.clusterCidrs());
     }
 }

@@ -6,7 +6,7 @@ import java.util.concurrent.Executor;
 import org.nakhoda.api.retry.Backoff;
 import org.nakhoda.client.queue.DelayScheduler;
 import org.nakhoda.node.cri.CriException;
-import org.nakhoda.node.volume.PodFiles;
+import org.nakhoda.node.volume.PodDirectoryLayout;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,7 +23,7 @@ record OrphanedPodCleaner(Removal removal, Executor executor) {
         void remove(String uid) throws IOException;
     }
 
-    void removeAll(PodFiles files) {
+    void removeAll(PodDirectoryLayout files) {
         try {
             files.uids().forEach(uid -> remove(uid, 0));
         } catch (IOException e) {

@@ -4,8 +4,8 @@ import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
 import java.util.Optional;
 import org.nakhoda.node.runtime.PodRuntimeState;
+import org.nakhoda.node.status.PodStatusGenerator;
 import org.nakhoda.node.status.PodStatusInputs.Failure;
-import org.nakhoda.node.status.PodStatuses;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,7 +30,7 @@ final class PodAdmissionSteps {
     }
 
     /** @return when the pod's next turn is due, if this one cannot go on */
-    Optional<Duration> pass(PodState state, Pod pod, PodRuntimeState runtime) {
+    Optional<Duration> pass(PodWorkerState state, Pod pod, PodRuntimeState runtime) {
         Optional<Failure> refusal = state.admitted ? Optional.empty() : admit(state, pod, runtime);
         if (state.unequipped && !state.ending.isDone()) {
             if (!state.room.isDone()) {
@@ -47,7 +47,7 @@ final class PodAdmissionSteps {
         return refusal.map(why -> Duration.ZERO);
     }
 
-    private Optional<Failure> admit(PodState state, Pod pod, PodRuntimeState runtime) {
+    private Optional<Failure> admit(PodWorkerState state, Pod pod, PodRuntimeState runtime) {
         String phase = pod.getStatus() == null ? null : pod.getStatus().getPhase();
         if ("Succeeded".equals(phase) || "Failed".equals(phase)) {
             // ended before the agent was restarted; its status stands
@@ -67,12 +67,12 @@ final class PodAdmissionSteps {
         return refusal;
     }
 
-    private void refuse(PodState state, Pod pod, PodRuntimeState runtime, Failure why) {
+    private void refuse(PodWorkerState state, Pod pod, PodRuntimeState runtime, Failure why) {
         LOG.info("Rejected pod {}: {}", state.identity, why.message());
         state.failure = Optional.of(why);
         state.over = true;
         services.events().warning(pod, "", why.reason(), why.message());
-        services.statuses().publish(pod, PodStatuses.refused(reports.facts(state, pod, runtime, true)), false);
+        services.statuses().publish(pod, PodStatusGenerator.refused(reports.facts(state, pod, runtime, true)), false);
         state.cleared.complete(null);
     }
 }

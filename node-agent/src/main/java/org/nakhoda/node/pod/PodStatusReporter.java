@@ -13,8 +13,8 @@ import org.nakhoda.node.runtime.PodRuntimeState;
 import org.nakhoda.node.runtime.RuntimeSandbox;
 import org.nakhoda.node.spec.PodSpecs;
 import org.nakhoda.node.status.NodeOwnedConditions;
+import org.nakhoda.node.status.PodStatusGenerator;
 import org.nakhoda.node.status.PodStatusInputs;
-import org.nakhoda.node.status.PodStatuses;
 
 /** Computes and publishes a pod's status while it runs and while it terminates. */
 final class PodStatusReporter {
@@ -25,7 +25,7 @@ final class PodStatusReporter {
     }
 
     /** Of a pod that is not at its end. */
-    void publish(PodState state, Pod pod, PodRuntimeState runtime) {
+    void publish(PodWorkerState state, Pod pod, PodRuntimeState runtime) {
         PodStatus status = status(state, pod, runtime, false);
         services.statuses().publish(pod, status, false);
         if (state.pendingSince.isPresent() && "Running".equals(status.getPhase())) {
@@ -34,15 +34,15 @@ final class PodStatusReporter {
         }
     }
 
-    PodStatus status(PodState state, Pod pod, PodRuntimeState runtime, boolean terminal) {
+    PodStatus status(PodWorkerState state, Pod pod, PodRuntimeState runtime, boolean terminal) {
         PodStatusInputs facts = facts(state, pod, runtime, terminal);
-        PodStatus status = PodStatuses.of(facts);
+        PodStatus status = PodStatusGenerator.of(facts);
         state.resize.report(pod, runtime, status, facts.now());
         services.equipment().report(pod, status);
         return status;
     }
 
-    PodStatusInputs facts(PodState state, Pod pod, PodRuntimeState runtime, boolean terminal) {
+    PodStatusInputs facts(PodWorkerState state, Pod pod, PodRuntimeState runtime, boolean terminal) {
         return new PodStatusInputs(
                 withLastStatus(pod),
                 runtime,

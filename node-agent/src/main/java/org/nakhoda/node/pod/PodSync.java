@@ -14,9 +14,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.nakhoda.client.meta.Timestamps;
 import org.nakhoda.client.pod.PodResourceRequirements;
-import org.nakhoda.node.container.ContainerConfigs;
 import org.nakhoda.node.container.ContainerStartException;
 import org.nakhoda.node.container.ContainerStarter;
+import org.nakhoda.node.container.CriContainerConfigBuilder;
 import org.nakhoda.node.cri.CriException;
 import org.nakhoda.node.machine.MachineInfo;
 import org.nakhoda.node.runtime.PodRestartRound;
@@ -63,7 +63,7 @@ final class PodSync {
         record Removed() implements Outcome {}
     }
 
-    Outcome sync(PodState state) {
+    Outcome sync(PodWorkerState state) {
         Pod pod = state.pod();
         PodRuntimeState runtime = services.reader().read(state.identity.uid());
         Optional<Duration> held = entry.pass(state, pod, runtime);
@@ -83,7 +83,7 @@ final class PodSync {
         return run(state, state.resize.settle(pod), runtime);
     }
 
-    private void dismiss(PodState state, Pod pod, PodState.TerminationRequest dismissal) {
+    private void dismiss(PodWorkerState state, Pod pod, PodWorkerState.TerminationRequest dismissal) {
         state.failure = Optional.of(dismissal.failure());
         state.stopDeadline = Optional.of(services.clock().instant().plus(dismissal.grace()));
         state.over = true;
@@ -95,7 +95,7 @@ final class PodSync {
                         dismissal.failure().message());
     }
 
-    private boolean outOfTime(PodState state, Pod pod) {
+    private boolean outOfTime(PodWorkerState state, Pod pod) {
         Long seconds = pod.getSpec().getActiveDeadlineSeconds();
         Optional<Instant> started = services.statuses()
                 .last(state.identity.uid())
@@ -115,7 +115,7 @@ final class PodSync {
         return true;
     }
 
-    private Outcome run(PodState state, Pod pod, PodRuntimeState found) {
+    private Outcome run(PodWorkerState state, Pod pod, PodRuntimeState found) {
         PodRuntimeState runtime = found;
         Instant now = services.clock().instant();
         services.probes().track(pod, runtime, reports.addresses(pod, runtime));
@@ -172,7 +172,7 @@ final class PodSync {
         return new Outcome.Requeue(sooner(again, pod, state));
     }
 
-    private Duration sooner(Duration again, Pod pod, PodState state) {
+    private Duration sooner(Duration again, Pod pod, PodWorkerState state) {
         Long seconds = pod.getSpec().getActiveDeadlineSeconds();
         Optional<Instant> started =
                 services.statuses().last(state.identity.uid()).flatMap(s -> Timestamps.parse(s.getStartTime()));
@@ -184,7 +184,7 @@ final class PodSync {
         return left.compareTo(again) < 0 ? left : again;
     }
 
-    private PodPlan plan(PodState state, Pod pod, PodRuntimeState runtime, Instant now) {
+    private PodPlan plan(PodWorkerState state, Pod pod, PodRuntimeState runtime, Instant now) {
         return PodPlan.of(
                 pod,
                 runtime,
@@ -194,7 +194,7 @@ final class PodSync {
     }
 
     /** @return when to try again, if it failed */
-    private Optional<Duration> newSandbox(PodState state, Pod pod, PodRuntimeState runtime, Instant now)
+    private Optional<Duration> newSandbox(PodWorkerState state, Pod pod, PodRuntimeState runtime, Instant now)
             throws IOException {
         int attempt = runtime.sandbox().map(old -> old.attempt() + 1).orElse(0);
         try {
@@ -233,7 +233,8 @@ final class PodSync {
     }
 
     /** @return when to look again */
-    private Duration carryOut(PodState state, Pod pod, PodRuntimeState runtime, PodPlan plan, Map<String, Path> volumes)
+    private Duration carryOut(
+            PodWorkerState state, Pod pod, PodRuntimeState runtime, PodPlan plan, Map<String, Path> volumes)
             throws IOException {
         Instant now = services.clock().instant();
         String address = reports.addresses(pod, runtime).stream().findFirst().orElse("");
@@ -266,7 +267,7 @@ final class PodSync {
         return untilRestart.compareTo(again) < 0 ? untilRestart : again;
     }
 
-    private void noteBackoffs(PodState state, Pod pod, PodPlan plan) {
+    private void noteBackoffs(PodWorkerState state, Pod pod, PodPlan plan) {
         state.waiting
                 .keySet()
                 .removeIf(name -> !plan.waiting().containsKey(name)
@@ -295,7 +296,7 @@ final class PodSync {
 
     /** @return when to try again, if it did not start */
     private Optional<Instant> start(
-            PodState state,
+            PodWorkerState state,
             Pod pod,
             PodRuntimeState runtime,
             Container container,
@@ -326,7 +327,7 @@ final class PodSync {
                             pod,
                             container,
                             place,
-                            image -> new ContainerConfigs.Inputs(
+                            image -> new CriContainerConfigBuilder.Inputs(
                                     pod, container, attempt, round, image, placement, volumes, debugTarget),
                             state.ending);
             if (outcome instanceof ContainerStarter.Outcome.Waiting waiting) {

@@ -45,7 +45,7 @@ final class PodTeardown {
         this.reports = new PodStatusReporter(services);
     }
 
-    PodSync.Outcome continueWith(PodState state, Pod pod, PodRuntimeState runtime) {
+    PodSync.Outcome continueWith(PodWorkerState state, Pod pod, PodRuntimeState runtime) {
         services.probes().onlyReadiness(state.identity.uid());
         if (!runtime.alive().isEmpty()) {
             stopContainers(state, pod, runtime);
@@ -73,7 +73,7 @@ final class PodTeardown {
         return "Succeeded".equals(phase) || "Failed".equals(phase);
     }
 
-    private void stopContainers(PodState state, Pod pod, PodRuntimeState runtime) {
+    private void stopContainers(PodWorkerState state, Pod pod, PodRuntimeState runtime) {
         Instant now = services.clock().instant();
         Instant wanted = state.forced ? now : now.plus(PodSpecs.grace(pod));
         Instant deadline = state.stopDeadline.filter(d -> d.isBefore(wanted)).orElse(wanted);
@@ -113,7 +113,7 @@ final class PodTeardown {
         return alive;
     }
 
-    private void clear(PodState state, PodRuntimeState runtime, boolean leave) throws IOException {
+    private void clear(PodWorkerState state, PodRuntimeState runtime, boolean leave) throws IOException {
         PodIdentity identity = state.identity;
         for (RuntimeSandbox sandbox : runtime.sandboxes()) {
             if (sandbox.ready()) {

@@ -3,7 +3,7 @@ package org.nakhoda.node.pod;
 import java.time.InstantSource;
 import org.nakhoda.node.activity.OperationMetrics;
 import org.nakhoda.node.cgroup.PodCgroups;
-import org.nakhoda.node.container.ContainerIsolation;
+import org.nakhoda.node.container.ContainerIsolationOptions;
 import org.nakhoda.node.container.ContainerStarter;
 import org.nakhoda.node.container.ContainerStopper;
 import org.nakhoda.node.container.RestartBackoff;
@@ -13,22 +13,22 @@ import org.nakhoda.node.image.ImagePuller;
 import org.nakhoda.node.probe.ProbeManager;
 import org.nakhoda.node.resize.PodResizer;
 import org.nakhoda.node.resourcemanager.NodeResourceManager;
-import org.nakhoda.node.runtime.RuntimeReader;
+import org.nakhoda.node.runtime.PodRuntimeStateReader;
 import org.nakhoda.node.sandbox.PodHostNames;
 import org.nakhoda.node.sandbox.SandboxManager;
-import org.nakhoda.node.volume.PodFiles;
+import org.nakhoda.node.volume.PodDirectoryLayout;
 import org.nakhoda.node.volume.VolumeManager;
 
 /** The dependencies that all pod workers share. */
 public record PodWorkerContext(
-        NodeIdentity node,
+        NodeInfoForPods node,
         CriClient cri,
-        RuntimeReader reader,
+        PodRuntimeStateReader reader,
         SandboxManager sandboxes,
         PodHostNames hostNames,
         NetworkPolicyGate policies,
         PodCgroups cgroups,
-        PodFiles files,
+        PodDirectoryLayout files,
         VolumeManager volumes,
         ImagePuller images,
         ContainerStarter starter,
@@ -38,7 +38,7 @@ public record PodWorkerContext(
         PodEvents events,
         OperationMetrics activity,
         PodAdmissionCheck admission,
-        ContainerIsolation confinement,
+        ContainerIsolationOptions confinement,
         NodeResourceManager equipment,
         PodResizer.Dependencies resizes,
         PodStatusSink statuses,

@@ -44,7 +44,7 @@ public final class PodWorkers implements EvictionManager.Pods, GracefulNodeShutd
 
     private static final Duration LONGEST_CLEARING = Duration.ofSeconds(30);
 
-    private final Map<String, PodState> pods = new ConcurrentHashMap<>();
+    private final Map<String, PodWorkerState> pods = new ConcurrentHashMap<>();
     private final Set<String> orphans = ConcurrentHashMap.newKeySet();
     private final PodWorkerContext services;
     private final PodSync sync;
@@ -72,14 +72,15 @@ public final class PodWorkers implements EvictionManager.Pods, GracefulNodeShutd
     /** The pod is to be on this node, as it is here. */
     public void update(Pod pod) {
         String uid = pod.getMetadata().getUid();
-        PodState state = pods.computeIfAbsent(uid, u -> new PodState(pod, new PodResizer(services.resizes())));
+        PodWorkerState state =
+                pods.computeIfAbsent(uid, u -> new PodWorkerState(pod, new PodResizer(services.resizes())));
         state.update(pod);
         runner.add(uid);
     }
 
     /** The pod is not to be on this node any more. */
     public void remove(String uid) {
-        PodState state = pods.get(uid);
+        PodWorkerState state = pods.get(uid);
         if (state != null) {
             state.remove();
             runner.add(uid);
@@ -91,7 +92,7 @@ public final class PodWorkers implements EvictionManager.Pods, GracefulNodeShutd
      * {@code kubectl delete --force}, get no grace period.
      */
     public void removeAtOnce(String uid) {
-        PodState state = pods.get(uid);
+        PodWorkerState state = pods.get(uid);
         if (state != null) {
             state.forced = true;
             remove(uid);
@@ -125,17 +126,17 @@ public final class PodWorkers implements EvictionManager.Pods, GracefulNodeShutd
                                 TimeUnit.SECONDS))
                 .toArray(CompletableFuture<?>[]::new);
         String uid = critical.getMetadata().getUid();
-        PodState state = pods.get(uid);
+        PodWorkerState state = pods.get(uid);
         state.room = CompletableFuture.allOf(ends);
         var unused = state.room.thenRun(() -> wake(uid));
     }
 
     private CompletableFuture<Void> dismiss(String uid, PodStatusInputs.Failure why, Duration grace) {
-        PodState state = pods.get(uid);
+        PodWorkerState state = pods.get(uid);
         if (state == null) {
             return CompletableFuture.completedFuture(null);
         }
-        state.dismissal = Optional.of(new PodState.TerminationRequest(why, grace));
+        state.dismissal = Optional.of(new PodWorkerState.TerminationRequest(why, grace));
         state.ending.complete(null);
         runner.add(uid);
         return state.cleared.copy();
@@ -195,7 +196,7 @@ public final class PodWorkers implements EvictionManager.Pods, GracefulNodeShutd
     }
 
     private Result turn(String uid) {
-        PodState state = pods.get(uid);
+        PodWorkerState state = pods.get(uid);
         if (state == null) {
             return Result.done();
         }
@@ -218,7 +219,7 @@ public final class PodWorkers implements EvictionManager.Pods, GracefulNodeShutd
 
     /** The pods as they are wanted, whatever state they are in. */
     public Collection<Pod> all() {
-        return pods.values().stream().map(PodState::pod).toList();
+        return pods.values().stream().map(PodWorkerState::pod).toList();
     }
 
     /** Those that use the node's resources. One that is torn down does not: its successor may come before the news that it is deleted. */

@@ -19,8 +19,8 @@ import org.nakhoda.node.cpu.CpuManager;
 import org.nakhoda.node.deviceplugin.DeviceInventory;
 import org.nakhoda.node.deviceplugin.DevicePluginManager;
 import org.nakhoda.node.deviceplugin.PluginDevice;
+import org.nakhoda.node.dra.ClaimPreparationRecord;
 import org.nakhoda.node.dra.DraManager;
-import org.nakhoda.node.dra.PodClaimReference;
 import org.nakhoda.node.grpc.UnixServer;
 import org.nakhoda.node.memory.MemoryManager;
 import org.nakhoda.node.podresources.v1.AllocatableResourcesRequest;
@@ -156,10 +156,10 @@ public final class PodResourcesService extends PodResourcesListerGrpc.PodResourc
         return topology.build();
     }
 
-    private static DynamicResource claim(PodClaimReference use) {
+    private static DynamicResource claim(ClaimPreparationRecord use) {
         DynamicResource.Builder claim =
                 DynamicResource.newBuilder().setClaimName(use.name()).setClaimNamespace(use.namespace());
-        for (PodClaimReference.Prepared device : use.devices()) {
+        for (ClaimPreparationRecord.Prepared device : use.devices()) {
             ClaimResource.Builder one = claim.addClaimResourcesBuilder()
                     .setDriverName(device.driver())
                     .setPoolName(device.pool())

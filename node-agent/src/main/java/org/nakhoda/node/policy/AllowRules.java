@@ -13,16 +13,16 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.nakhoda.api.net.IpAddress;
-import org.nakhoda.node.budget.NamespaceBudget;
+import org.nakhoda.node.budget.NamespaceByteBudget;
 import org.nakhoda.node.firewall.NftTable.Elements;
 import org.nakhoda.node.firewall.Protocol;
-import org.nakhoda.node.policy.PolicyRules.Cluster;
+import org.nakhoda.node.policy.PolicyRuleset.Cluster;
 
 /**
  * What policies allow, as rules that accept it. All pods, address ranges, port numbers and port names of a policy's rule are one set each,
  * so it becomes 16 rules at most, however many peers and ports it has. Equal sets are shared.
  *
- * <p>The result is bounded by a {@link NamespaceBudget}, and the CPU time by a number of steps for each namespace.
+ * <p>The result is bounded by a {@link NamespaceByteBudget}, and the CPU time by a number of steps for each namespace.
  */
 final class AllowRules {
     /** Heap and script of all rules and sets. Two tables exist during an update. */
@@ -44,7 +44,7 @@ final class AllowRules {
     private final Cluster cluster;
     private final Map<String, List<NetworkPod>> podsByNamespace = new HashMap<>();
     private final Map<String, Elements> sets;
-    private final NamespaceBudget budget = new NamespaceBudget(BUDGET_BYTES);
+    private final NamespaceByteBudget budget = new NamespaceByteBudget(BUDGET_BYTES);
     private final Map<String, Long> steps = new HashMap<>();
 
     /** A part of a rule. It may apply to one family only. */

@@ -31,15 +31,15 @@ import org.nakhoda.client.reconcile.ControllerRunner;
 import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.config.settings.Settings;
-import org.nakhoda.node.dns.DnsAddresses;
+import org.nakhoda.node.dns.DnsListenAddresses;
 import org.nakhoda.node.event.ObjectWarnings;
-import org.nakhoda.node.firewall.NftTableStamp;
+import org.nakhoda.node.firewall.NftCommand;
+import org.nakhoda.node.firewall.NftTableFingerprint;
 import org.nakhoda.node.firewall.NftTableWriter;
-import org.nakhoda.node.firewall.Nftables;
 import org.nakhoda.node.firewall.SavedNftTable;
 import org.nakhoda.node.pod.NetworkPolicyGate;
 import org.nakhoda.node.spec.PodSpecs;
-import org.nakhoda.node.volume.PodFiles;
+import org.nakhoda.node.volume.PodDirectoryLayout;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,7 +51,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class PolicyEnforcer implements NetworkPolicyGate, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PolicyEnforcer.class);
-    private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(200), NftTableStamp.CHECK_INTERVAL);
+    private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(200), NftTableFingerprint.CHECK_INTERVAL);
 
     /** All rules are one thing to bring up to date. */
     private static final String RULES = "rules";
@@ -77,7 +77,7 @@ public final class PolicyEnforcer implements NetworkPolicyGate, AutoCloseable {
     private final Map<String, Map<String, String>> namespaces = new ConcurrentHashMap<>();
     private final RemotePods remotePods;
     private final AtomicBoolean remoteChange = new AtomicBoolean();
-    private final NftTableWriter table = new NftTableWriter(Nftables.HOST);
+    private final NftTableWriter table = new NftTableWriter(NftCommand.HOST);
     private final SavedNftTable saved;
     private final ControllerRunner<String> runner;
 
@@ -106,7 +106,9 @@ public final class PolicyEnforcer implements NetworkPolicyGate, AutoCloseable {
         this.warnings = new ObjectWarnings(events, "NetworkPolicyRejected");
         this.policies = informers.of(NetworkPolicy.class);
         this.saved = new SavedNftTable(
-                Nftables.HOST, PolicyRules.TABLE, PodFiles.of(settings).savedTables());
+                NftCommand.HOST,
+                PolicyRuleset.TABLE,
+                PodDirectoryLayout.of(settings).savedTables());
         this.wake = wake;
         this.executor = executor;
         this.remotePods = new RemotePods(node, client, executor, this::remotePodChanged);
@@ -119,7 +121,7 @@ public final class PolicyEnforcer implements NetworkPolicyGate, AutoCloseable {
                 .fedBy(KeySource.lookedUp(allNamespaces))
                 .fedBy(KeySource.lookedUp(own))
                 .fedBy(KeySource.of(
-                        services, service -> DnsAddresses.dependOn(service) ? Stream.of(RULES) : Stream.empty()))
+                        services, service -> DnsListenAddresses.dependOn(service) ? Stream.of(RULES) : Stream.empty()))
                 .queue(() -> new WorkQueue<>(BACKOFF))
                 .build();
     }
@@ -158,7 +160,7 @@ public final class PolicyEnforcer implements NetworkPolicyGate, AutoCloseable {
     private Result verify() throws IOException {
         table.restore();
         table.saveTo(saved);
-        return Result.after(NftTableStamp.CHECK_INTERVAL);
+        return Result.after(NftTableFingerprint.CHECK_INTERVAL);
     }
 
     private Result update() throws IOException {
@@ -178,12 +180,12 @@ public final class PolicyEnforcer implements NetworkPolicyGate, AutoCloseable {
                 .toList());
         List<IpPrefix> podNetworks =
                 settings.clusterCidrs().stream().map(IpRange::toPrefix).toList();
-        ClusterDns dns = appliesToDns
-                ? new ClusterDns(DnsAddresses.of(settings.dnsServiceAddress(), services), podNetworks)
-                : ClusterDns.EXEMPT;
-        PolicyRules.Plan plan = PolicyRules.of(
+        ClusterDnsAsPolicyPeer dns = appliesToDns
+                ? new ClusterDnsAsPolicyPeer(DnsListenAddresses.of(settings.dnsServiceAddress(), services), podNetworks)
+                : ClusterDnsAsPolicyPeer.EXEMPT;
+        PolicyRuleset.Plan plan = PolicyRuleset.of(
                 node,
-                new PolicyRules.Cluster(
+                new PolicyRuleset.Cluster(
                         current, all, namespaces, settings.ownNetwork() ? podNetworks : List.of(), dns));
         warnings.setAll(plan.warnings());
         saved.stopRestoring();
@@ -241,6 +243,6 @@ public final class PolicyEnforcer implements NetworkPolicyGate, AutoCloseable {
 
     /** Takes all rules away. */
     public static void removeRules() throws IOException {
-        NftTableWriter.remove(PolicyRules.TABLE);
+        NftTableWriter.remove(PolicyRuleset.TABLE);
     }
 }

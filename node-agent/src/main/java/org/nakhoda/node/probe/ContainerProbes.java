@@ -29,14 +29,14 @@ final class ContainerProbes {
 
     /** What a probe is for. */
     enum Kind {
-        STARTUP("Startup", ProbeState.Health.UNKNOWN),
-        LIVENESS("Liveness", ProbeState.Health.PASSED),
-        READINESS("Readiness", ProbeState.Health.FAILED);
+        STARTUP("Startup", ProbeThresholdState.Health.UNKNOWN),
+        LIVENESS("Liveness", ProbeThresholdState.Health.PASSED),
+        READINESS("Readiness", ProbeThresholdState.Health.FAILED);
 
         private final String title;
-        private final ProbeState.Health initial;
+        private final ProbeThresholdState.Health initial;
 
-        Kind(String title, ProbeState.Health initial) {
+        Kind(String title, ProbeThresholdState.Health initial) {
             this.title = title;
             this.initial = initial;
         }
@@ -44,7 +44,7 @@ final class ContainerProbes {
 
     /** What all probes share. */
     record Dependencies(
-            ProbeAction action,
+            ProbeRunner action,
             ProbeCounters tally,
             PodEvents events,
             ScheduledExecutorService timer,
@@ -60,7 +60,7 @@ final class ContainerProbes {
     private final Map<Kind, Probe> probes = new EnumMap<>(Kind.class);
 
     @GuardedBy("lock")
-    private final Map<Kind, ProbeState> states = new EnumMap<>(Kind.class);
+    private final Map<Kind, ProbeThresholdState> states = new EnumMap<>(Kind.class);
 
     private volatile boolean stopped;
     private volatile boolean onlyReadiness;
@@ -95,8 +95,8 @@ final class ContainerProbes {
             synchronized (lock) {
                 states.put(
                         kind,
-                        new ProbeState(
-                                passedBefore ? ProbeState.Health.PASSED : kind.initial,
+                        new ProbeThresholdState(
+                                passedBefore ? ProbeThresholdState.Health.PASSED : kind.initial,
                                 orElse(probe.getSuccessThreshold(), 1),
                                 orElse(probe.getFailureThreshold(), 3)));
             }
@@ -151,10 +151,10 @@ final class ContainerProbes {
         Instant began = Instant.now();
         boolean done = false;
         try {
-            ProbeAction.Result result = dependencies.action.run(probe, container, running.id(), address);
+            ProbeRunner.Result result = dependencies.action.run(probe, container, running.id(), address);
             count(kind, result, Duration.between(began, Instant.now()));
             done = !stopped && record(kind, result);
-        } catch (ProbeAction.ProbeException e) {
+        } catch (ProbeRunner.ProbeException e) {
             if (!stopped && !onlyReadiness) {
                 dependencies.events.warning(
                         pod, container.getName(), "Unhealthy", kind.title + " probe errored: " + e.getMessage());
@@ -173,7 +173,7 @@ final class ContainerProbes {
         }
     }
 
-    private void count(Kind kind, ProbeAction.Result result, Duration took) {
+    private void count(Kind kind, ProbeRunner.Result result, Duration took) {
         synchronized (lock) {
             // what is counted after the stop would outlive the pod
             if (!stopped) {
@@ -186,7 +186,7 @@ final class ContainerProbes {
     }
 
     /** @return whether the probe has nothing more to ask */
-    private boolean record(Kind kind, ProbeAction.Result result) {
+    private boolean record(Kind kind, ProbeRunner.Result result) {
         if (!result.success()) {
             dependencies.events.warning(
                     pod, container.getName(), "Unhealthy", kind.title + " probe failed: " + result.message());
@@ -194,15 +194,15 @@ final class ContainerProbes {
             dependencies.events.warning(
                     pod, container.getName(), "ProbeWarning", kind.title + " probe warning: " + result.message());
         }
-        ProbeState.Health health;
+        ProbeThresholdState.Health health;
         boolean different;
         synchronized (lock) {
-            ProbeState state = states.get(kind);
+            ProbeThresholdState state = states.get(kind);
             different = state.record(result.success());
             health = state.health();
         }
-        boolean startupPassed = kind == Kind.STARTUP && health == ProbeState.Health.PASSED;
-        boolean doomed = kind != Kind.READINESS && health == ProbeState.Health.FAILED;
+        boolean startupPassed = kind == Kind.STARTUP && health == ProbeThresholdState.Health.PASSED;
+        boolean doomed = kind != Kind.READINESS && health == ProbeThresholdState.Health.FAILED;
         if (startupPassed) {
             startLasting();
         }
@@ -212,19 +212,20 @@ final class ContainerProbes {
         return startupPassed || doomed;
     }
 
-    boolean is(Kind kind, ProbeState.Health health) {
+    boolean is(Kind kind, ProbeThresholdState.Health health) {
         synchronized (lock) {
-            ProbeState state = states.get(kind);
+            ProbeThresholdState state = states.get(kind);
             return state != null && state.health() == health;
         }
     }
 
     boolean started() {
-        return !probes.containsKey(Kind.STARTUP) || is(Kind.STARTUP, ProbeState.Health.PASSED);
+        return !probes.containsKey(Kind.STARTUP) || is(Kind.STARTUP, ProbeThresholdState.Health.PASSED);
     }
 
     boolean ready() {
-        return started() && (!probes.containsKey(Kind.READINESS) || is(Kind.READINESS, ProbeState.Health.PASSED));
+        return started()
+                && (!probes.containsKey(Kind.READINESS) || is(Kind.READINESS, ProbeThresholdState.Health.PASSED));
     }
 
     /** The container is being stopped: whether it is alive is no question any more, whether it serves still is. */

@@ -40,7 +40,7 @@ public final class ProbeManager implements ProbeResults {
             ScheduledExecutorService timer,
             Executor executor,
             Consumer<String> changed) {
-        this.dependencies = new ContainerProbes.Dependencies(new ProbeAction(cri), counters, events, timer, executor);
+        this.dependencies = new ContainerProbes.Dependencies(new ProbeRunner(cri), counters, events, timer, executor);
         this.changed = changed;
     }
 
@@ -119,13 +119,13 @@ public final class ProbeManager implements ProbeResults {
     @Override
     public boolean startupFailed(String containerId) {
         ContainerProbes probes = byContainer.get(containerId);
-        return probes != null && probes.is(ContainerProbes.Kind.STARTUP, ProbeState.Health.FAILED);
+        return probes != null && probes.is(ContainerProbes.Kind.STARTUP, ProbeThresholdState.Health.FAILED);
     }
 
     @Override
     public boolean livenessFailed(String containerId) {
         ContainerProbes probes = byContainer.get(containerId);
-        return probes != null && probes.is(ContainerProbes.Kind.LIVENESS, ProbeState.Health.FAILED);
+        return probes != null && probes.is(ContainerProbes.Kind.LIVENESS, ProbeThresholdState.Health.FAILED);
     }
 
     @Override

@@ -23,8 +23,8 @@ public final class NodeProblemDetector {
     private final Path directory;
     private final Path runtimeSocket;
     private final InstantSource clock;
-    private final RestartHistory agent;
-    private final RestartHistory runtime;
+    private final ProcessRestartHistory agent;
+    private final ProcessRestartHistory runtime;
     private volatile Optional<String> hung = Optional.empty();
 
     /** @param directory the agent's own */
@@ -32,14 +32,14 @@ public final class NodeProblemDetector {
         this.directory = directory;
         this.runtimeSocket = runtimeSocket;
         this.clock = clock;
-        agent = new RestartHistory(directory.resolve("agent-starts"));
+        agent = new ProcessRestartHistory(directory.resolve("agent-starts"));
         agent.at(clock.instant());
-        runtime = new RestartHistory(directory.resolve("runtime-starts"));
+        runtime = new ProcessRestartHistory(directory.resolve("runtime-starts"));
     }
 
     /** @param warnings takes the reason and the message of each event */
     public void followKernel(BiConsumer<String, String> warnings) {
-        KernelLog.follow((line, fresh) -> {
+        KernelLogFollower.follow((line, fresh) -> {
             heard(line);
             line.reason().filter(reason -> fresh).ifPresent(reason -> warnings.accept(reason, line.text()));
         });
@@ -70,14 +70,14 @@ public final class NodeProblemDetector {
                 restarts("FrequentContainerdRestart", runtime, "the runtime"));
     }
 
-    private NodeCondition restarts(String type, RestartHistory starts, String who) {
+    private NodeCondition restarts(String type, ProcessRestartHistory starts, String who) {
         return starts.areFrequent(clock.instant())
                 ? condition(
                         type,
                         true,
                         type,
-                        who + " has been restarted at least " + RestartHistory.FREQUENT + " times in "
-                                + RestartHistory.WITHIN.toMinutes() + " minutes")
+                        who + " has been restarted at least " + ProcessRestartHistory.FREQUENT + " times in "
+                                + ProcessRestartHistory.WITHIN.toMinutes() + " minutes")
                 : condition(type, false, "No" + type, who + " is functioning properly");
     }
 

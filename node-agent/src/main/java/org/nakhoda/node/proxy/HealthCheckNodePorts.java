@@ -22,7 +22,7 @@ final class HealthCheckNodePorts implements AutoCloseable {
 
     private final BooleanSupplier healthy;
 
-    private final HealthServer server = new HealthServer();
+    private final LoadBalancerHealthServer server = new LoadBalancerHealthServer();
 
     /** By service: ready ones of this node. Those who ask take no lock, for a server that stops waits for them. */
     private final Map<String, Integer> endpoints = new ConcurrentHashMap<>();
@@ -95,7 +95,7 @@ final class HealthCheckNodePorts implements AutoCloseable {
                 .put("namespace", service.substring(0, slash))
                 .put("name", service.substring(slash + 1));
         body.put("localEndpoints", ready).put("serviceProxyHealthy", well);
-        FullHttpResponse response = HealthServer.json(ready > 0 && well, body.toString());
+        FullHttpResponse response = LoadBalancerHealthServer.json(ready > 0 && well, body.toString());
         response.headers().setInt("X-Load-Balancing-Endpoint-Weight", ready);
         return response;
     }

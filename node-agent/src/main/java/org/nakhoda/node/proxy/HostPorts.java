@@ -77,8 +77,8 @@ final class HostPorts {
     }
 
     /** @param pod {@code namespace/name} */
-    static OwnerRules rules(String pod, List<HostPort> ports, ProxyNodeConfig site) {
-        OwnerRules.Builder rules = new OwnerRules.Builder();
+    static NftRulesOfOwner rules(String pod, List<HostPort> ports, ProxyNodeConfig site) {
+        NftRulesOfOwner.Builder rules = new NftRulesOfOwner.Builder();
         for (HostPort port : ports) {
             String chain = "host-"
                     + ChainName.of(
@@ -89,18 +89,20 @@ final class HostPorts {
                             port.protocol());
             List<String> way = new ArrayList<>();
             if (site.family() == Family.IPV4) {
-                way.add("ip saddr 127.0.0.0/8 " + BaseRules.MASQUERADE);
+                way.add("ip saddr 127.0.0.0/8 " + ProxyBaseRules.MASQUERADE);
             }
             Endpoint target = new Endpoint(port.podAddress(), port.podPort(), true, true, false, Set.of(), Set.of());
             way.add("meta l4proto " + port.protocol() + " dnat to " + site.target(target));
             rules.chain(chain, way);
             String key = port.protocol() + " . " + port.hostPort();
             if (port.hostAddress().isEmpty()) {
-                rules.element(BaseRules.HOST_PORTS, key, "goto " + chain);
+                rules.element(ProxyBaseRules.HOST_PORTS, key, "goto " + chain);
             } else {
-                rules.element(BaseRules.HOST_ADDRESSES, port.hostAddress().get() + " . " + key, "goto " + chain);
+                rules.element(ProxyBaseRules.HOST_ADDRESSES, port.hostAddress().get() + " . " + key, "goto " + chain);
             }
-            rules.element(BaseRules.HAIRPINS, BaseRules.hairpin(port.podAddress(), port.protocol(), port.podPort()));
+            rules.element(
+                    ProxyBaseRules.HAIRPINS,
+                    ProxyBaseRules.hairpin(port.podAddress(), port.protocol(), port.podPort()));
         }
         return rules.build();
     }

@@ -20,8 +20,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nakhoda.api.net.IpRange.Family;
 import org.nakhoda.client.queue.ObjectName;
-import org.nakhoda.node.budget.NamespaceBudget;
-import org.nakhoda.node.firewall.Nftables;
+import org.nakhoda.node.budget.NamespaceByteBudget;
+import org.nakhoda.node.firewall.NftCommand;
 import org.nakhoda.node.firewall.Protocol;
 import org.nakhoda.node.firewall.SavedNftTable;
 
@@ -34,12 +34,12 @@ final class IpFamilyProxier {
 
     private final Family family;
     private final Predicate<String> silent;
-    private final NamespaceBudget budget;
+    private final NamespaceByteBudget budget;
     private final Map<String, Long> charged = new HashMap<>();
     private final Set<ObjectName> tooLarge = new HashSet<>();
     private boolean released;
     private final ProxyRulesetWriter store;
-    private final Map<String, OwnerRules> changes = new HashMap<>();
+    private final Map<String, NftRulesOfOwner> changes = new HashMap<>();
     private final Map<String, List<UdpConntrackEntries.Frontend>> fronts = new HashMap<>();
     private final List<UdpConntrackEntries.Frontend> newFronts = new ArrayList<>();
     private ProxyNodeConfig site;
@@ -48,10 +48,10 @@ final class IpFamilyProxier {
      * @param silent whether another node has ceased to answer
      * @param budgetBytes this family's part of {@link #BUDGET_BYTES}
      */
-    IpFamilyProxier(Family family, Predicate<String> silent, long budgetBytes, Nftables nft) {
+    IpFamilyProxier(Family family, Predicate<String> silent, long budgetBytes, NftCommand nft) {
         this.family = family;
         this.silent = silent;
-        this.budget = new NamespaceBudget(budgetBytes);
+        this.budget = new NamespaceByteBudget(budgetBytes);
         this.store = new ProxyRulesetWriter(family, nft);
     }
 
@@ -64,19 +64,20 @@ final class IpFamilyProxier {
         boolean other = !now.equals(site);
         if (other) {
             site = now;
-            changes.put("node", BaseRules.of(now));
+            changes.put("node", ProxyBaseRules.of(now));
         }
         return other;
     }
 
     /** Notes what a service wants now; empty if it is gone. */
-    ServiceTable.Parsed set(
+    ServicePortTable.Parsed set(
             ObjectName name, Optional<Service> found, Collection<EndpointSlice> slices, ReservedAddresses reserved) {
         String owner = "service " + name;
         long before = release(owner, name);
-        ServiceTable.Parsed parsed = found.map(service -> new ServiceTable(family, site.nodeName(), silent, reserved)
-                        .read(service, slices, budget.available(name.namespace())))
-                .orElseGet(() -> new ServiceTable.Parsed(List.of(), 0, new TreeSet<>(), false));
+        ServicePortTable.Parsed parsed = found.map(
+                        service -> new ServicePortTable(family, site.nodeName(), silent, reserved)
+                                .read(service, slices, budget.available(name.namespace())))
+                .orElseGet(() -> new ServicePortTable.Parsed(List.of(), 0, new TreeSet<>(), false));
         charge(owner, name, parsed.bytes());
         released |= parsed.bytes() < before;
         if (parsed.tooLarge()) {
@@ -128,7 +129,7 @@ final class IpFamilyProxier {
         return names;
     }
 
-    private void note(String owner, OwnerRules rules, List<UdpConntrackEntries.Frontend> now) {
+    private void note(String owner, NftRulesOfOwner rules, List<UdpConntrackEntries.Frontend> now) {
         changes.put(owner, rules);
         List<UdpConntrackEntries.Frontend> before = now.isEmpty() ? fronts.remove(owner) : fronts.put(owner, now);
         if (!now.equals(before)) {
@@ -173,7 +174,7 @@ final class IpFamilyProxier {
 
     /** Carries out what has been noted. After a failure it is carried out by the next call. */
     void apply() throws IOException {
-        Map<String, OwnerRules> noted = Map.copyOf(changes);
+        Map<String, NftRulesOfOwner> noted = Map.copyOf(changes);
         changes.clear();
         store.apply(noted);
         List<UdpConntrackEntries.Frontend> changed = List.copyOf(newFronts);

@@ -22,7 +22,7 @@ final class ProxyHealthz implements AutoCloseable {
 
     private final BooleanSupplier well;
     private final Supplier<Optional<Node>> node;
-    private final HealthServer server = new HealthServer();
+    private final LoadBalancerHealthServer server = new LoadBalancerHealthServer();
 
     /** @throws IOException if the port cannot be opened */
     ProxyHealthz(int port, BooleanSupplier well, Supplier<Optional<Node>> node) throws IOException {
@@ -40,7 +40,7 @@ final class ProxyHealthz implements AutoCloseable {
         if (uri.startsWith("/healthz")) {
             return answer(stays());
         }
-        return uri.startsWith("/livez") ? answer(true) : HealthServer.empty(HttpResponseStatus.NOT_FOUND);
+        return uri.startsWith("/livez") ? answer(true) : LoadBalancerHealthServer.empty(HttpResponseStatus.NOT_FOUND);
     }
 
     private boolean stays() {
@@ -60,7 +60,7 @@ final class ProxyHealthz implements AutoCloseable {
                 .put("healthy", healthy)
                 .put("nodeEligible", eligible)
                 .toString();
-        return HealthServer.json(healthy && eligible, body);
+        return LoadBalancerHealthServer.json(healthy && eligible, body);
     }
 
     @Override

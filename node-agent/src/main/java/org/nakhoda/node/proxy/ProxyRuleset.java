@@ -18,7 +18,7 @@ import java.util.stream.Collector;
 import java.util.stream.Collectors;
 import org.nakhoda.api.net.IpRange.Family;
 import org.nakhoda.node.firewall.NftTable;
-import org.nakhoda.node.firewall.NftTableStamp;
+import org.nakhoda.node.firewall.NftTableFingerprint;
 
 /**
  * The desired content of the proxy's table for one IP family, by owner. A change costs what its owners have, however many others there are.
@@ -38,8 +38,8 @@ final class ProxyRuleset {
     private static final Collector<CharSequence, ?, String> LIST = Collectors.joining(", ");
 
     private final String table;
-    private final Map<String, OwnerRules> parts = new HashMap<>();
-    private final Map<OwnerRules.Element, TreeMap<String, String>> claims = new HashMap<>();
+    private final Map<String, NftRulesOfOwner> parts = new HashMap<>();
+    private final Map<NftRulesOfOwner.Element, TreeMap<String, String>> claims = new HashMap<>();
 
     /** The sum of all owners' hashes, which does not depend on the order of changes. */
     private long content;
@@ -79,25 +79,25 @@ final class ProxyRuleset {
         return ProxyNodeConfig.keyword(family) + " " + NAME;
     }
 
-    /** Gives owners their new rules; {@link OwnerRules#NONE} for one that is gone. Returns what that changes, or an empty script. */
-    String change(Map<String, OwnerRules> changes) {
+    /** Gives owners their new rules; {@link NftRulesOfOwner#NONE} for one that is gone. Returns what that changes, or an empty script. */
+    String change(Map<String, NftRulesOfOwner> changes) {
         Script script = new Script();
-        Map<OwnerRules.Element, String> before = new TreeMap<>();
+        Map<NftRulesOfOwner.Element, String> before = new TreeMap<>();
         changes.forEach((owner, after) -> {
-            OwnerRules old = parts.getOrDefault(owner, OwnerRules.NONE);
+            NftRulesOfOwner old = parts.getOrDefault(owner, NftRulesOfOwner.NONE);
             if (!old.equals(after)) {
                 script.change(old, after);
                 content += owner.equals(STAMP_OWNER) ? 0 : hash(owner, after) - hash(owner, old);
                 claim(owner, old, after, before);
             }
-            if (after.equals(OwnerRules.NONE)) {
+            if (after.equals(NftRulesOfOwner.NONE)) {
                 parts.remove(owner);
             } else {
                 parts.put(owner, after);
             }
         });
         before.entrySet().removeIf(was -> Objects.equals(was.getValue(), value(was.getKey())));
-        Map<OwnerRules.Element, String> now = new TreeMap<>();
+        Map<NftRulesOfOwner.Element, String> now = new TreeMap<>();
         before.keySet().stream()
                 .filter(element -> value(element) != null)
                 .forEach(element -> now.put(element, value(element)));
@@ -106,32 +106,33 @@ final class ProxyRuleset {
         return script.toString();
     }
 
-    private static long hash(String owner, OwnerRules rules) {
-        return rules.equals(OwnerRules.NONE) ? 0 : (owner.hashCode() | 1L) * rules.hashCode();
+    private static long hash(String owner, NftRulesOfOwner rules) {
+        return rules.equals(NftRulesOfOwner.NONE) ? 0 : (owner.hashCode() | 1L) * rules.hashCode();
     }
 
     /** Of what the table shall hold now. */
-    NftTableStamp stamp() {
-        return new NftTableStamp(content);
+    NftTableFingerprint stamp() {
+        return new NftTableFingerprint(content);
     }
 
     /** Gives the table its {@link #stamp}. Returns what that changes, or an empty script. */
     String restamp() {
-        String type = "type " + NftTableStamp.SET_TYPE + ";";
+        String type = "type " + NftTableFingerprint.SET_TYPE + ";";
         return change(Map.of(
                 STAMP_OWNER,
-                new OwnerRules.Builder()
+                new NftRulesOfOwner.Builder()
                         .set(stamp().setName(), type)
-                        .set(NftTableStamp.ANCHOR, type)
-                        .chain(NftTableStamp.ANCHOR, NftTableStamp.ANCHOR_RULE)
+                        .set(NftTableFingerprint.ANCHOR, type)
+                        .chain(NftTableFingerprint.ANCHOR, NftTableFingerprint.ANCHOR_RULE)
                         .build()));
     }
 
     /** @param before gets each touched element's value of before, null if there was none */
-    private void claim(String owner, OwnerRules old, OwnerRules after, Map<OwnerRules.Element, String> before) {
-        Set<OwnerRules.Element> touched = new TreeSet<>(old.elements().keySet());
+    private void claim(
+            String owner, NftRulesOfOwner old, NftRulesOfOwner after, Map<NftRulesOfOwner.Element, String> before) {
+        Set<NftRulesOfOwner.Element> touched = new TreeSet<>(old.elements().keySet());
         touched.addAll(after.elements().keySet());
-        for (OwnerRules.Element element : touched) {
+        for (NftRulesOfOwner.Element element : touched) {
             if (!before.containsKey(element)) {
                 before.put(element, value(element));
             }
@@ -146,7 +147,7 @@ final class ProxyRuleset {
         }
     }
 
-    private String value(OwnerRules.Element element) {
+    private String value(NftRulesOfOwner.Element element) {
         TreeMap<String, String> claimants = claims.get(element);
         return claimants == null ? null : claimants.firstEntry().getValue();
     }
@@ -182,13 +183,14 @@ final class ProxyRuleset {
     /** Writes a script with the effect of {@link #anew}, one owner at a time, so that it is never in the heap as a whole. */
     void writeTo(Writer out) throws IOException {
         out.write(emptyTable());
-        for (OwnerRules part : parts.values()) {
+        for (NftRulesOfOwner part : parts.values()) {
             Script script = new Script();
-            script.change(OwnerRules.NONE, part);
+            script.change(NftRulesOfOwner.NONE, part);
             out.write(script.toString());
         }
-        for (Map.Entry<String, OwnerRules> part : parts.entrySet()) {
-            Map<OwnerRules.Element, String> won = new TreeMap<>(part.getValue().elements());
+        for (Map.Entry<String, NftRulesOfOwner> part : parts.entrySet()) {
+            Map<NftRulesOfOwner.Element, String> won =
+                    new TreeMap<>(part.getValue().elements());
             won.keySet().removeIf(element -> !claims.get(element).firstKey().equals(part.getKey()));
             Script script = new Script();
             script.elements(Set.of(), won);
@@ -202,8 +204,8 @@ final class ProxyRuleset {
 
     private String all() {
         Script script = new Script();
-        parts.values().forEach(part -> script.change(OwnerRules.NONE, part));
-        Map<OwnerRules.Element, String> elements = new TreeMap<>();
+        parts.values().forEach(part -> script.change(NftRulesOfOwner.NONE, part));
+        Map<NftRulesOfOwner.Element, String> elements = new TreeMap<>();
         claims.keySet().forEach(element -> elements.put(element, value(element)));
         script.elements(Set.of(), elements);
         return script.toString();
@@ -225,7 +227,7 @@ final class ProxyRuleset {
         private final StringBuilder dropped = new StringBuilder();
         private final StringBuilder added = new StringBuilder();
 
-        void change(OwnerRules before, OwnerRules after) {
+        void change(NftRulesOfOwner before, NftRulesOfOwner after) {
             after.containers().forEach((name, container) -> {
                 if (!container.equals(before.containers().get(name))) {
                     made.append("add " + container.kind() + " " + table + " " + name + " { " + container.declaration()
@@ -259,10 +261,12 @@ final class ProxyRuleset {
             });
         }
 
-        void elements(Set<OwnerRules.Element> gone, Map<OwnerRules.Element, String> present) {
+        void elements(Set<NftRulesOfOwner.Element> gone, Map<NftRulesOfOwner.Element, String> present) {
             gone.stream()
                     .collect(groupingBy(
-                            OwnerRules.Element::container, TreeMap::new, mapping(OwnerRules.Element::key, LIST)))
+                            NftRulesOfOwner.Element::container,
+                            TreeMap::new,
+                            mapping(NftRulesOfOwner.Element::key, LIST)))
                     .forEach((container, keys) ->
                             added.append("delete element " + table + " " + container + " { " + keys + " }\n"));
             present.entrySet().stream()
@@ -271,7 +275,7 @@ final class ProxyRuleset {
                             added.append("add element " + table + " " + container + " { " + elements + " }\n"));
         }
 
-        private static String element(Map.Entry<OwnerRules.Element, String> entry) {
+        private static String element(Map.Entry<NftRulesOfOwner.Element, String> entry) {
             return entry.getKey().key() + (entry.getValue().isEmpty() ? "" : " : " + entry.getValue());
         }
 

@@ -3,7 +3,7 @@ package org.nakhoda.node.proxy;
 import java.io.IOException;
 import java.util.Map;
 import org.nakhoda.api.net.IpRange.Family;
-import org.nakhoda.node.firewall.Nftables;
+import org.nakhoda.node.firewall.NftCommand;
 import org.nakhoda.node.firewall.SavedNftTable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,11 +29,11 @@ final class ProxyRulesetWriter {
 
     private final Family family;
     private final ProxyRuleset ruleset;
-    private final Nftables nft;
+    private final NftCommand nft;
     private State state = State.UNSEEN;
     private long written = System.nanoTime();
 
-    ProxyRulesetWriter(Family family, Nftables nft) {
+    ProxyRulesetWriter(Family family, NftCommand nft) {
         this.nft = nft;
         this.family = family;
         this.ruleset = new ProxyRuleset(family);
@@ -44,7 +44,7 @@ final class ProxyRulesetWriter {
      *
      * @return whether anything had to change
      */
-    boolean apply(Map<String, OwnerRules> changes) throws IOException {
+    boolean apply(Map<String, NftRulesOfOwner> changes) throws IOException {
         deleteEmptied();
         String script = ruleset.change(changes) + ruleset.restamp();
         if (state == State.UNSEEN) {
@@ -114,9 +114,9 @@ final class ProxyRulesetWriter {
 
     /** Takes the tables away. A kernel that does not know IPv6 has none for it. */
     static void remove() throws IOException {
-        Nftables.HOST.load(removal(Family.IPV4));
+        NftCommand.HOST.load(removal(Family.IPV4));
         try {
-            Nftables.HOST.load(removal(Family.IPV6));
+            NftCommand.HOST.load(removal(Family.IPV6));
         } catch (IOException e) {
             LOG.debug("No IPv6 rules to remove: {}", e.getMessage());
         }

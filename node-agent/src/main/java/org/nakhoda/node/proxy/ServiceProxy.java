@@ -38,19 +38,19 @@ import org.nakhoda.client.queue.WorkQueue;
 import org.nakhoda.client.reconcile.ControllerRunner;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.config.settings.Settings;
-import org.nakhoda.node.dns.DnsAddresses;
+import org.nakhoda.node.dns.DnsListenAddresses;
 import org.nakhoda.node.event.ObjectWarnings;
-import org.nakhoda.node.firewall.NftTableStamp;
-import org.nakhoda.node.firewall.Nftables;
+import org.nakhoda.node.firewall.NftCommand;
+import org.nakhoda.node.firewall.NftTableFingerprint;
 import org.nakhoda.node.firewall.SavedNftTable;
-import org.nakhoda.node.volume.PodFiles;
+import org.nakhoda.node.volume.PodDirectoryLayout;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the node's service rules, host ports and health ports in line with the cluster. Changes are only noted by name; one
  * loop looks at what was noted, so that a burst costs one transaction, and a change the price of its own service. A
- * transaction that fails is tried again. The tables are verified every two seconds (see {@link NftTableStamp}) and rewritten each hour.
+ * transaction that fails is tried again. The tables are verified every two seconds (see {@link NftTableFingerprint}) and rewritten each hour.
  */
 public final class ServiceProxy implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ServiceProxy.class);
@@ -87,7 +87,7 @@ public final class ServiceProxy implements AutoCloseable {
 
     private ReservedAddresses reserved;
     private long verifiedAt = System.nanoTime();
-    private long trustedUntil = System.nanoTime() + NftTableStamp.REWRITE_INTERVAL.toNanos();
+    private long trustedUntil = System.nanoTime() + NftTableFingerprint.REWRITE_INTERVAL.toNanos();
 
     private volatile boolean failing;
 
@@ -120,17 +120,18 @@ public final class ServiceProxy implements AutoCloseable {
                 .toList();
         this.families = used.stream()
                 .map(family -> new IpFamilyProxier(
-                        family, silent::has, IpFamilyProxier.BUDGET_BYTES / used.size(), Nftables.HOST))
+                        family, silent::has, IpFamilyProxier.BUDGET_BYTES / used.size(), NftCommand.HOST))
                 .toList();
         this.executor = executor;
         used.forEach(family -> saved.put(
                 family,
                 new SavedNftTable(
-                        Nftables.HOST,
+                        NftCommand.HOST,
                         ProxyRuleset.table(family),
-                        PodFiles.of(settings).savedTables())));
+                        PodDirectoryLayout.of(settings).savedTables())));
         slices.index(
-                BY_SERVICE, slice -> ServiceTable.serviceOf(slice).map(List::of).orElse(List.of()));
+                BY_SERVICE,
+                slice -> ServicePortTable.serviceOf(slice).map(List::of).orElse(List.of()));
         slices.index(BY_NODE, ServiceProxy::nodesOf);
         this.calls = new NodePinger(
                 this::otherNodes,
@@ -139,7 +140,7 @@ public final class ServiceProxy implements AutoCloseable {
                     seen.nodes().addAll(changed);
                     changed.stream()
                             .flatMap(node -> slices.indexed(BY_NODE, node).stream())
-                            .flatMap(slice -> ServiceTable.serviceOf(slice).stream())
+                            .flatMap(slice -> ServicePortTable.serviceOf(slice).stream())
                             .map(ServiceProxy::name)
                             .forEach(seen.services()::add);
                 }));
@@ -152,11 +153,11 @@ public final class ServiceProxy implements AutoCloseable {
         pods.onChange(change -> note(seen -> seen.pods().add(name(change))));
         slices.onChange(change -> note(seen -> {
             change.before()
-                    .flatMap(ServiceTable::serviceOf)
+                    .flatMap(ServicePortTable::serviceOf)
                     .map(ServiceProxy::name)
                     .ifPresent(seen.services()::add);
             change.after()
-                    .flatMap(ServiceTable::serviceOf)
+                    .flatMap(ServicePortTable::serviceOf)
                     .map(ServiceProxy::name)
                     .ifPresent(seen.services()::add);
         }));
@@ -249,7 +250,7 @@ public final class ServiceProxy implements AutoCloseable {
     private Result turn() throws IOException {
         if (System.nanoTime() - trustedUntil >= 0) {
             families.forEach(IpFamilyProxier::doubt);
-            trustedUntil = System.nanoTime() + NftTableStamp.REWRITE_INTERVAL.toNanos();
+            trustedUntil = System.nanoTime() + NftTableFingerprint.REWRITE_INTERVAL.toNanos();
         }
         PendingChanges changes;
         synchronized (lock) {
@@ -269,12 +270,12 @@ public final class ServiceProxy implements AutoCloseable {
             }
             throw e;
         }
-        return Result.after(NftTableStamp.CHECK_INTERVAL);
+        return Result.after(NftTableFingerprint.CHECK_INTERVAL);
     }
 
     private void verify(PendingChanges changes) throws IOException {
         // half the interval, so that a timer that fires a little early does not skip a check
-        if (System.nanoTime() - verifiedAt < NftTableStamp.CHECK_INTERVAL.toNanos() / 2) {
+        if (System.nanoTime() - verifiedAt < NftTableFingerprint.CHECK_INTERVAL.toNanos() / 2) {
             return;
         }
         verifiedAt = System.nanoTime();
@@ -328,7 +329,7 @@ public final class ServiceProxy implements AutoCloseable {
             List<EndpointSlice> its = slices.indexed(BY_SERVICE, name.toString());
             Set<String> problems = new TreeSet<>();
             for (IpFamilyProxier family : families) {
-                ServiceTable.Parsed parsed = family.set(name, service, its, reserved);
+                ServicePortTable.Parsed parsed = family.set(name, service, its, reserved);
                 problems.addAll(parsed.problems());
                 readyHere.merge(name, HealthCheckNodePorts.readyHere(parsed.ports()), Math::max);
             }
@@ -347,7 +348,7 @@ public final class ServiceProxy implements AutoCloseable {
                 .filter(silent::has)
                 .flatMap(this::addressesOn)
                 .collect(Collectors.toSet());
-        families.forEach(family -> HalfOpenConnections.forget(family.family(), unanswered));
+        families.forEach(family -> UnansweredTcpConnections.forget(family.family(), unanswered));
         readyHere.forEach(this::tellHealth);
     }
 
@@ -381,7 +382,7 @@ public final class ServiceProxy implements AutoCloseable {
                 settings.ownNetwork(),
                 family == Family.IPV4
                         ? Optional.of(IpAddress.parse(settings.dnsServiceAddress()))
-                        : DnsAddresses.ipv6(services));
+                        : DnsListenAddresses.ipv6(services));
     }
 
     private static List<IpPrefix> ofFamily(List<IpRange> ranges, Family family) {

@@ -21,13 +21,13 @@ final class ServiceRules {
     static final int MAX_WITHOUT_MAP = 16;
 
     private final ProxyNodeConfig site;
-    private final OwnerRules.Builder rules = new OwnerRules.Builder();
+    private final NftRulesOfOwner.Builder rules = new NftRulesOfOwner.Builder();
 
     private ServiceRules(ProxyNodeConfig site) {
         this.site = site;
     }
 
-    static OwnerRules of(List<ServicePort> ports, ProxyNodeConfig site) {
+    static NftRulesOfOwner of(List<ServicePort> ports, ProxyNodeConfig site) {
         ServiceRules made = new ServiceRules(site);
         ports.forEach(made::add);
         return made.rules.build();
@@ -53,7 +53,8 @@ final class ServiceRules {
         for (Endpoint endpoint : reachable) {
             if (endpoint.local()) {
                 rules.element(
-                        BaseRules.HAIRPINS, BaseRules.hairpin(endpoint.address(), port.protocol(), endpoint.port()));
+                        ProxyBaseRules.HAIRPINS,
+                        ProxyBaseRules.hairpin(endpoint.address(), port.protocol(), endpoint.port()));
             }
             port.affinity().ifPresent(timeout -> addSticky(port, name, endpoint, timeout));
         }
@@ -67,12 +68,12 @@ final class ServiceRules {
         IpAddress address = port.clusterAddress();
         boolean answeredByNode = site.dnsAddress().equals(Optional.of(address));
         if (!answeredByNode) {
-            rules.element(BaseRules.CLUSTER_ADDRESSES, address.toString());
+            rules.element(ProxyBaseRules.CLUSTER_ADDRESSES, address.toString());
         }
         if (!choice.by(port.internalLocal()).isEmpty()) {
-            rules.element(BaseRules.SERVICES, key(address, port), "goto " + chain(port.internalLocal()) + name);
+            rules.element(ProxyBaseRules.SERVICES, key(address, port), "goto " + chain(port.internalLocal()) + name);
         } else if (!answeredByNode) {
-            rules.element(BaseRules.UNSERVED, key(address, port), verdict(choice));
+            rules.element(ProxyBaseRules.UNSERVED, key(address, port), verdict(choice));
         }
     }
 
@@ -85,39 +86,41 @@ final class ServiceRules {
         boolean served = !choice.by(outside.local()).isEmpty();
         if (choice.anywhere()) {
             rules.chain("ext-" + name, entrance(outside.local(), served, name));
-            addresses.forEach(address -> rules.element(BaseRules.SERVICES, key(address, port), "goto ext-" + name));
+            addresses.forEach(
+                    address -> rules.element(ProxyBaseRules.SERVICES, key(address, port), "goto ext-" + name));
             if (outside.nodePort() != 0) {
-                rules.element(BaseRules.NODE_PORTS, nodePort, "goto ext-" + name);
+                rules.element(ProxyBaseRules.NODE_PORTS, nodePort, "goto ext-" + name);
             }
         }
         if (!served) {
-            addresses.forEach(address -> rules.element(BaseRules.UNSERVED, key(address, port), verdict(choice)));
+            addresses.forEach(address -> rules.element(ProxyBaseRules.UNSERVED, key(address, port), verdict(choice)));
             if (outside.nodePort() != 0) {
-                rules.element(BaseRules.UNSERVED_NODE_PORTS, nodePort, verdict(choice));
+                rules.element(ProxyBaseRules.UNSERVED_NODE_PORTS, nodePort, verdict(choice));
             }
         }
         if (outside.sources().isPresent() && !outside.balancers().isEmpty()) {
             rules.chain("from-" + name, sources(outside));
             outside.balancers()
-                    .forEach(address -> rules.element(BaseRules.RESTRICTED, key(address, port), "goto from-" + name));
+                    .forEach(address ->
+                            rules.element(ProxyBaseRules.RESTRICTED, key(address, port), "goto from-" + name));
         }
     }
 
     /** Nobody at all: refused at once. Somebody elsewhere: dropped, so that a balancer tries another node. */
     private static String verdict(EndpointSelection choice) {
-        return choice.anywhere() ? "drop" : BaseRules.REFUSE;
+        return choice.anywhere() ? "drop" : ProxyBaseRules.REFUSE;
     }
 
     private List<String> entrance(boolean local, boolean served, String name) {
         if (!local) {
-            return List.of(BaseRules.MASQUERADE, "goto svc-" + name);
+            return List.of(ProxyBaseRules.MASQUERADE, "goto svc-" + name);
         }
         List<String> way = new ArrayList<>();
         // Pods and processes of the node reach all endpoints, as if they came back through a balancer.
         if (!site.podNetworks().isEmpty()) {
             way.add(site.ip() + " saddr " + ProxyNodeConfig.oneOf(site.podNetworks()) + " goto svc-" + name);
         }
-        way.add("fib saddr type local " + BaseRules.MASQUERADE);
+        way.add("fib saddr type local " + ProxyBaseRules.MASQUERADE);
         way.add("fib saddr type local goto svc-" + name);
         if (served) {
             way.add("goto loc-" + name);

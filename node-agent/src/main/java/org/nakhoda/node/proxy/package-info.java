@@ -5,7 +5,7 @@
  *   objects ──ServiceTable──> ServicePort ──EndpointChoice, ServiceRules──> Rules ──Ruleset──> script ──RulesetStore──> kernel
  * </pre>
  *
- * All but the last step is pure. Each service owns its {@link org.nakhoda.node.proxy.OwnerRules}, so that a change costs what that
+ * All but the last step is pure. Each service owns its {@link org.nakhoda.node.proxy.NftRulesOfOwner}, so that a change costs what that
  * service has.
  */
 package org.nakhoda.node.proxy;

@@ -46,14 +46,14 @@ public final class PodResizer {
     private final Map<String, ResourceRequirements> applied = new HashMap<>();
 
     private Optional<ResourceRequirements> appliedToPod = Optional.empty();
-    private Optional<PodAllocations.Pending> pending = Optional.empty();
+    private Optional<PodResourceAllocations.Pending> pending = Optional.empty();
     private Optional<String> fault = Optional.empty();
     private PodResourceSizes granted;
     private boolean underWay;
 
     /** What all pods' resizes share. */
     public record Dependencies(
-            PodAllocations allocations,
+            PodResourceAllocations allocations,
             CriClient cri,
             PodCgroups cgroups,
             LinuxResources resources,
@@ -66,15 +66,15 @@ public final class PodResizer {
     /** @return the pod with the sizes that it is granted, which is the one to run */
     public Pod settle(Pod wanted) {
         PodResourceSizes before = granted == null ? PodResourceSizes.reportedIn(wanted) : granted;
-        PodAllocations.Allocation now = dependencies.allocations.settle(wanted);
+        PodResourceAllocations.Allocation now = dependencies.allocations.settle(wanted);
         if (!before.areThoseOf(now.granted())) {
             dependencies.events.normal(
                     wanted, "", "ResizeStarted", ResizeMessages.of("started", now.granted(), Optional.empty()));
             underWay = true;
         }
         if (!now.pending()
-                .map(PodAllocations.Pending::infeasible)
-                .equals(pending.map(PodAllocations.Pending::infeasible))) {
+                .map(PodResourceAllocations.Pending::infeasible)
+                .equals(pending.map(PodResourceAllocations.Pending::infeasible))) {
             now.pending()
                     .ifPresent(why -> dependencies.events.warning(
                             wanted,
@@ -87,7 +87,7 @@ public final class PodResizer {
         return now.granted();
     }
 
-    private static String reason(PodAllocations.Pending why) {
+    private static String reason(PodResourceAllocations.Pending why) {
         return why.infeasible() ? "Infeasible" : "Deferred";
     }
 

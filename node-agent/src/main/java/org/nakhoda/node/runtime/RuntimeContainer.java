@@ -33,7 +33,7 @@ public record RuntimeContainer(
         String logPath,
         Optional<Path> messageFile,
         Map<String, String> annotations,
-        ContainerRuntimeGrants granted) {
+        RuntimeReportedGrants granted) {
 
     public RuntimeContainer(
             String id,
@@ -69,7 +69,7 @@ public record RuntimeContainer(
                 logPath,
                 messageFile,
                 annotations,
-                ContainerRuntimeGrants.UNTOLD);
+                RuntimeReportedGrants.UNTOLD);
     }
 
     /** In the order of its life. */

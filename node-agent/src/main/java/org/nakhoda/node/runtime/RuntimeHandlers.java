@@ -37,7 +37,7 @@ public final class RuntimeHandlers implements NodeResourceManager {
     }
 
     /** Empty while it is not known which handler is the pod's. */
-    public Optional<HandlerFeatures> abilities(Pod pod) {
+    public Optional<RuntimeHandlerCapabilities> abilities(Pod pod) {
         try {
             return of(pod).map(this::abilities);
         } catch (KubernetesClientException e) {
@@ -45,8 +45,8 @@ public final class RuntimeHandlers implements NodeResourceManager {
         }
     }
 
-    public HandlerFeatures abilities(String handler) {
-        return HandlerFeatures.of(cri.version(), cri.status(false), handler);
+    public RuntimeHandlerCapabilities abilities(String handler) {
+        return RuntimeHandlerCapabilities.of(cri.version(), cri.status(false), handler);
     }
 
     @Override

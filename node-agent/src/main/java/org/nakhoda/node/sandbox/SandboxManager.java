@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Optional;
 import org.nakhoda.api.quantity.ResourceList;
 import org.nakhoda.client.pod.ResourceQuantities;
-import org.nakhoda.node.cgroup.CpuUnits;
-import org.nakhoda.node.container.ContainerIsolation;
+import org.nakhoda.node.cgroup.CpuShareConversions;
+import org.nakhoda.node.container.ContainerIsolationOptions;
+import org.nakhoda.node.container.EffectiveSecurityContext;
 import org.nakhoda.node.container.RequiredRuntimeFeatures;
-import org.nakhoda.node.container.SecurityContexts;
 import org.nakhoda.node.container.Sysctls;
 import org.nakhoda.node.cri.CriClient;
 import org.nakhoda.node.cri.v1.LinuxContainerResources;
@@ -18,28 +18,28 @@ import org.nakhoda.node.cri.v1.LinuxPodSandboxConfig;
 import org.nakhoda.node.cri.v1.LinuxSandboxSecurityContext;
 import org.nakhoda.node.cri.v1.PodSandboxConfig;
 import org.nakhoda.node.cri.v1.PodSandboxMetadata;
+import org.nakhoda.node.runtime.PodRuntimeStateReader;
 import org.nakhoda.node.runtime.RuntimeHandlers;
 import org.nakhoda.node.runtime.RuntimeLabels;
-import org.nakhoda.node.runtime.RuntimeReader;
 import org.nakhoda.node.spec.PodSpecs;
 import org.nakhoda.node.status.PodStatusInputs.Failure;
-import org.nakhoda.node.volume.PodFiles;
+import org.nakhoda.node.volume.PodDirectoryLayout;
 
 /** Creates pods' sandboxes. */
 public final class SandboxManager {
     private final CriClient cri;
-    private final PodFiles files;
+    private final PodDirectoryLayout files;
     private final PodHostNames hostNames;
     private final PodDnsConfigurer resolution;
-    private final SecurityContexts securityContexts;
+    private final EffectiveSecurityContext securityContexts;
     private final RuntimeHandlers handlers;
 
     public SandboxManager(
             CriClient cri,
-            PodFiles files,
+            PodDirectoryLayout files,
             PodHostNames hostNames,
             PodDnsConfigurer resolution,
-            SecurityContexts securityContexts,
+            EffectiveSecurityContext securityContexts,
             RuntimeHandlers handlers) {
         this.handlers = handlers;
         this.cri = cri;
@@ -112,7 +112,7 @@ public final class SandboxManager {
                 .putLabels(RuntimeLabels.POD_NAME, name)
                 .putLabels(RuntimeLabels.POD_UID, uid)
                 .putAllAnnotations(PodSpecs.annotations(pod))
-                .putAnnotations(RuntimeReader.HOST_NETWORK, Boolean.toString(PodSpecs.hostNetwork(pod)))
+                .putAnnotations(PodRuntimeStateReader.HOST_NETWORK, Boolean.toString(PodSpecs.hostNetwork(pod)))
                 .setLinux(LinuxPodSandboxConfig.newBuilder()
                         .setCgroupParent(cgroupParent)
                         .setSecurityContext(security(pod))
@@ -131,22 +131,22 @@ public final class SandboxManager {
     private static LinuxContainerResources overhead(ResourceList amounts) {
         long cpu = amounts.get("cpu").milliValue();
         return LinuxContainerResources.newBuilder()
-                .setCpuShares(CpuUnits.shares(cpu))
-                .setCpuPeriod(CpuUnits.PERIOD)
-                .setCpuQuota(CpuUnits.quota(cpu))
+                .setCpuShares(CpuShareConversions.shares(cpu))
+                .setCpuPeriod(CpuShareConversions.PERIOD)
+                .setCpuQuota(CpuShareConversions.quota(cpu))
                 .setMemoryLimitInBytes(amounts.get("memory").value())
                 .build();
     }
 
     private LinuxSandboxSecurityContext security(Pod pod) {
-        PodSecurityContext context = SecurityContexts.podContext(pod);
+        PodSecurityContext context = EffectiveSecurityContext.podContext(pod);
         boolean privileged = PodSpecs.allContainers(pod).stream()
                 .anyMatch(c -> c.getSecurityContext() != null
                         && Boolean.TRUE.equals(c.getSecurityContext().getPrivileged()));
         LinuxSandboxSecurityContext.Builder security = LinuxSandboxSecurityContext.newBuilder();
-        ContainerIsolation.seLinuxOf(pod).ifPresent(security::setSelinuxOptions);
+        ContainerIsolationOptions.seLinuxOf(pod).ifPresent(security::setSelinuxOptions);
         return security.setPrivileged(privileged)
-                .setSupplementalGroupsPolicy(SecurityContexts.groupsPolicy(pod))
+                .setSupplementalGroupsPolicy(EffectiveSecurityContext.groupsPolicy(pod))
                 .setNamespaceOptions(securityContexts.namespaces(pod, Optional.empty()))
                 .setSeccomp(securityContexts.seccomp(context.getSeccompProfile(), privileged))
                 .build();

@@ -22,7 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import org.nakhoda.node.budget.AnonymousConnections;
+import org.nakhoda.node.budget.UnauthenticatedConnectionLimit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,12 +34,12 @@ public final class AgentServer implements AutoCloseable {
 
     private final EventLoopGroup loops =
             new MultiThreadIoEventLoopGroup(2, new DefaultThreadFactory("server", true), EpollIoHandler.newFactory());
-    private final AnonymousConnections anonymous = new AnonymousConnections();
+    private final UnauthenticatedConnectionLimit anonymous = new UnauthenticatedConnectionLimit();
     private final StreamLimits limits = new StreamLimits();
     private final Identity identity;
     private final TokenAuthorizer tokens;
-    private final CertificateAccess certificates;
-    private final ReadOnlyEndpoints pages;
+    private final RevokedCertificateGuard certificates;
+    private final NodeAndPodInfoEndpoints pages;
     private final StreamingEndpoints streams;
     private final Executor executor;
     /** Null until there is a certificate. */
@@ -66,8 +66,8 @@ public final class AgentServer implements AutoCloseable {
     public AgentServer(
             Identity identity,
             TokenAuthorizer tokens,
-            CertificateAccess certificates,
-            ReadOnlyEndpoints pages,
+            RevokedCertificateGuard certificates,
+            NodeAndPodInfoEndpoints pages,
             StreamingEndpoints streams,
             Executor executor)
             throws IOException {
@@ -111,7 +111,7 @@ public final class AgentServer implements AutoCloseable {
                                 .addLast("whole", new HttpObjectAggregator(MAX_BODY))
                                 .addLast(
                                         "requests",
-                                        new RequestHandler(
+                                        new AgentRequestDispatcher(
                                                 anonymous, limits, tokens, certificates, pages, streams, executor));
                     }
                 });

@@ -14,9 +14,9 @@ import org.nakhoda.api.json.Json;
 import org.nakhoda.client.meta.Timestamps;
 import org.nakhoda.node.cri.CriClient;
 import org.nakhoda.node.cri.CriException;
+import org.nakhoda.node.runtime.PodRuntimeStateReader;
 import org.nakhoda.node.runtime.RuntimeContainer;
-import org.nakhoda.node.runtime.RuntimeReader;
-import org.nakhoda.node.volume.PodFiles;
+import org.nakhoda.node.volume.PodDirectoryLayout;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code POST /checkpoint/NAMESPACE/POD/CONTAINER}: the runtime writes a container's processes and memory into an archive, and lets it run on. */
@@ -24,13 +24,13 @@ public final class CheckpointEndpoint {
     private static final Duration USUAL_LIMIT = Duration.ofMinutes(2);
 
     private final PodLookup pods;
-    private final RuntimeReader reader;
+    private final PodRuntimeStateReader reader;
     private final CriClient cri;
     private final Path directory;
     private final InstantSource clock;
 
     public CheckpointEndpoint(
-            PodLookup pods, RuntimeReader reader, CriClient cri, Path directory, InstantSource clock) {
+            PodLookup pods, PodRuntimeStateReader reader, CriClient cri, Path directory, InstantSource clock) {
         this.pods = pods;
         this.reader = reader;
         this.cri = cri;
@@ -39,7 +39,7 @@ public final class CheckpointEndpoint {
     }
 
     /** @return JSON that names the archive */
-    String make(AgentRoute route) throws HttpErrorException {
+    String make(ParsedAgentPath route) throws HttpErrorException {
         List<String> parts = route.segments();
         if (parts.size() != 3) {
             throw HttpErrorException.notFound("the path must be /checkpoint/NAMESPACE/POD/CONTAINER");
@@ -73,7 +73,7 @@ public final class CheckpointEndpoint {
 
     /** Named as the kubelet names it. */
     static Path archive(Path directory, String namespace, String pod, String container, Instant time) {
-        return directory.resolve(PodFiles.segment(
+        return directory.resolve(PodDirectoryLayout.segment(
                 "checkpoint-" + pod + "_" + namespace + "-" + container + "-" + Timestamps.time(time) + ".tar"));
     }
 }

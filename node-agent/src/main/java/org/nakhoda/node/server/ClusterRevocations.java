@@ -33,7 +33,7 @@ public final class ClusterRevocations implements Revocation.Lookup, AutoCloseabl
     private final KubernetesClient client;
     private final Executor executor;
     private final RetryDelays retries = new RetryDelays(RETRY);
-    private final CertificateAccess access = new CertificateAccess(this);
+    private final RevokedCertificateGuard access = new RevokedCertificateGuard(this);
     private final ProjectingInformer<Revocation> revocations;
     private final ProjectingInformer<IssuedCertificate> inUse;
     private volatile boolean closed;
@@ -58,7 +58,7 @@ public final class ClusterRevocations implements Revocation.Lookup, AutoCloseabl
     }
 
     /** Starts following the API server, and returns the check that uses the result. */
-    public CertificateAccess start() {
+    public RevokedCertificateGuard start() {
         executor.execute(this::probe);
         return access;
     }

@@ -21,8 +21,8 @@ import org.nakhoda.node.log.LogOptions;
 import org.nakhoda.node.log.LogStream;
 import org.nakhoda.node.pod.PodStatusSink;
 import org.nakhoda.node.runtime.PodRuntimeState;
+import org.nakhoda.node.runtime.PodRuntimeStateReader;
 import org.nakhoda.node.runtime.RuntimeContainer;
-import org.nakhoda.node.runtime.RuntimeReader;
 import org.nakhoda.node.spec.PodSpecs;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,12 +34,12 @@ public final class ContainerLogsEndpoint {
 
     private final PodLookup pods;
     private final PodStatusSink statuses;
-    private final RuntimeReader reader;
+    private final PodRuntimeStateReader reader;
     private final CriClient cri;
     private final InstantSource clock;
 
     public ContainerLogsEndpoint(
-            PodLookup pods, PodStatusSink statuses, RuntimeReader reader, CriClient cri, InstantSource clock) {
+            PodLookup pods, PodStatusSink statuses, PodRuntimeStateReader reader, CriClient cri, InstantSource clock) {
         this.pods = pods;
         this.statuses = statuses;
         this.reader = reader;
@@ -47,7 +47,7 @@ public final class ContainerLogsEndpoint {
         this.clock = clock;
     }
 
-    void answer(Channel channel, AgentRoute route) throws HttpErrorException {
+    void answer(Channel channel, ParsedAgentPath route) throws HttpErrorException {
         List<String> path = route.segments();
         if (path.size() != 3) {
             throw HttpErrorException.badRequest("the path must be /containerLogs/NAMESPACE/POD/CONTAINER");

@@ -12,8 +12,8 @@ import org.nakhoda.node.cri.v1.AttachRequest;
 import org.nakhoda.node.cri.v1.ExecRequest;
 import org.nakhoda.node.cri.v1.PortForwardRequest;
 import org.nakhoda.node.runtime.PodRuntimeState;
+import org.nakhoda.node.runtime.PodRuntimeStateReader;
 import org.nakhoda.node.runtime.RuntimeContainer;
-import org.nakhoda.node.runtime.RuntimeReader;
 import org.nakhoda.node.runtime.RuntimeSandbox;
 import org.nakhoda.node.spec.PodSpecs;
 
@@ -23,18 +23,18 @@ import org.nakhoda.node.spec.PodSpecs;
  */
 public final class StreamingEndpoints {
     private final PodLookup pods;
-    private final RuntimeReader reader;
+    private final PodRuntimeStateReader reader;
     private final CriClient cri;
 
-    public StreamingEndpoints(PodLookup pods, RuntimeReader reader, CriClient cri) {
+    public StreamingEndpoints(PodLookup pods, PodRuntimeStateReader reader, CriClient cri) {
         this.pods = pods;
         this.reader = reader;
         this.cri = cri;
     }
 
-    void open(Channel channel, FullHttpRequest request, AgentRoute route) throws HttpErrorException {
+    void open(Channel channel, FullHttpRequest request, ParsedAgentPath route) throws HttpErrorException {
         List<String> path = route.segments();
-        boolean forward = route.endpoint() == AgentRoute.Endpoint.PORT_FORWARD;
+        boolean forward = route.endpoint() == ParsedAgentPath.Endpoint.PORT_FORWARD;
         int withoutUid = forward ? 2 : 3;
         if (path.size() != withoutUid && path.size() != withoutUid + 1) {
             throw HttpErrorException.badRequest(

@@ -27,14 +27,14 @@ public record SystemLogsEndpoint(boolean allowed, Path own, Path system) {
     private static final Pattern SERVICE = Pattern.compile("\\w[\\w@.:-]{0,255}");
 
     /** Nothing is written before it is known that there is an answer. */
-    void answer(AgentRoute route, LogStream.Sink sink) throws HttpErrorException, IOException {
+    void answer(ParsedAgentPath route, LogStream.Sink sink) throws HttpErrorException, IOException {
         if (!allowed) {
             throw new HttpErrorException(
                     HttpResponseStatus.METHOD_NOT_ALLOWED,
                     "system log access is disabled on this node; start it with --system-logs true");
         }
         QueryParameters parameters = route.query();
-        LogQuery query = LogQuery.of(parameters);
+        NodeLogQuery query = NodeLogQuery.of(parameters);
         if (parameters.all("query").size() > 1) {
             throw HttpErrorException.badRequest("query is given more than once; request one service or file at a time");
         }
@@ -82,7 +82,8 @@ public record SystemLogsEndpoint(boolean allowed, Path own, Path system) {
         }
     }
 
-    private static void lines(Path file, LogQuery query, LogStream.Sink sink) throws HttpErrorException, IOException {
+    private static void lines(Path file, NodeLogQuery query, LogStream.Sink sink)
+            throws HttpErrorException, IOException {
         if (Files.isDirectory(file)) {
             throw HttpErrorException.badRequest("query is a directory; specify a file in it");
         }
@@ -91,7 +92,7 @@ public record SystemLogsEndpoint(boolean allowed, Path own, Path system) {
         }
     }
 
-    private void service(String name, LogQuery query, LogStream.Sink sink) throws HttpErrorException, IOException {
+    private void service(String name, NodeLogQuery query, LogStream.Sink sink) throws HttpErrorException, IOException {
         if (!SERVICE.matcher(name).matches()) {
             throw HttpErrorException.badRequest("query must be a service name, or a file path that contains a slash");
         }
@@ -108,7 +109,7 @@ public record SystemLogsEndpoint(boolean allowed, Path own, Path system) {
     }
 
     /** @return false if there is no journal, or it has nothing of that unit */
-    private static boolean journal(String unit, LogQuery query, LogStream.Sink sink) throws IOException {
+    private static boolean journal(String unit, NodeLogQuery query, LogStream.Sink sink) throws IOException {
         if (!Files.isDirectory(Path.of("/run/systemd/journal"))) {
             return false;
         }

@@ -50,7 +50,7 @@ public final class TokenAuthorizer {
     }
 
     /** @param authorization the request's header; null if it has none */
-    void check(String authorization, AgentRoute.Endpoint endpoint) throws HttpErrorException {
+    void check(String authorization, ParsedAgentPath.Endpoint endpoint) throws HttpErrorException {
         if (authorization == null
                 || !authorization.startsWith(SCHEME)
                 || endpoint.subresources().isEmpty()) {

@@ -47,7 +47,7 @@ public final class GracefulNodeShutdown {
 
     /** To be asked when the agent is told to end. From a yes on, it is under way. */
     public boolean begins() {
-        underWay = !whole.isZero() && Systemd.isStopping();
+        underWay = !whole.isZero() && SystemShutdownDetector.isStopping();
         return underWay;
     }
 

@@ -20,7 +20,7 @@ import org.nakhoda.api.core.PodDefaults;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.json.Yaml;
 import org.nakhoda.node.spec.PodSpecs;
-import org.nakhoda.node.volume.PodFiles;
+import org.nakhoda.node.volume.PodDirectoryLayout;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -109,12 +109,12 @@ record StaticPodManifests(String nodeName, KubernetesSerialization serialization
 
     /** The API has not validated a static pod, and these names become directories. */
     private static void requireSafeNames(Pod pod) {
-        PodFiles.segment(pod.getMetadata().getName());
+        PodDirectoryLayout.segment(pod.getMetadata().getName());
         Optional.ofNullable(pod.getMetadata().getNamespace())
                 .filter(name -> !name.isEmpty())
-                .ifPresent(PodFiles::segment);
-        PodSpecs.allContainers(pod).forEach(container -> PodFiles.segment(container.getName()));
-        pod.getSpec().getVolumes().forEach(volume -> PodFiles.segment(volume.getName()));
+                .ifPresent(PodDirectoryLayout::segment);
+        PodSpecs.allContainers(pod).forEach(container -> PodDirectoryLayout.segment(container.getName()));
+        pod.getSpec().getVolumes().forEach(volume -> PodDirectoryLayout.segment(volume.getName()));
     }
 
     private String hash(byte[] content, String origin) {

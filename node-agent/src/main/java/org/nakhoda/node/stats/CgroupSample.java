@@ -18,7 +18,7 @@ record CgroupSample(
         Instant since,
         CgroupStats usage,
         Optional<ProcFs.OpenDescriptors> open,
-        List<InterfaceUsage> network) {
+        List<NetworkInterfaceUsage> network) {
     /**
      * Whose the group is; what does not apply is empty.
      *

@@ -12,7 +12,7 @@ import org.nakhoda.node.cgroup.CgroupStats;
 import org.nakhoda.node.cgroup.CgroupStats.DeviceIo;
 import org.nakhoda.node.cgroup.CgroupStats.Pressure;
 import org.nakhoda.node.cgroup.CgroupStats.Share;
-import org.nakhoda.node.stats.InterfaceUsage.Direction;
+import org.nakhoda.node.stats.NetworkInterfaceUsage.Direction;
 
 /**
  * The {@code container_} metrics by the names, types and labels of cAdvisor, by which dashboards and alerts ask for them. There
@@ -199,11 +199,11 @@ final class ContainerMetrics {
     }
 
     private void network() {
-        direction("receive", "received", "receiving", InterfaceUsage::received);
-        direction("transmit", "transmitted", "transmitting", InterfaceUsage::sent);
+        direction("receive", "received", "receiving", NetworkInterfaceUsage::received);
+        direction("transmit", "transmitted", "transmitting", NetworkInterfaceUsage::sent);
     }
 
-    private void direction(String name, String done, String doing, Function<InterfaceUsage, Direction> which) {
+    private void direction(String name, String done, String doing, Function<NetworkInterfaceUsage, Direction> which) {
         String prefix = "container_network_" + name + "_";
         interfaces(prefix + "bytes_total", "Cumulative count of bytes " + done, which, Direction::bytes);
         interfaces(prefix + "packets_total", "Cumulative count of packets " + done, which, Direction::packets);
@@ -220,10 +220,13 @@ final class ContainerMetrics {
     }
 
     private void interfaces(
-            String name, String help, Function<InterfaceUsage, Direction> which, ToLongFunction<Direction> value) {
+            String name,
+            String help,
+            Function<NetworkInterfaceUsage, Direction> which,
+            ToLongFunction<Direction> value) {
         PrometheusText.Family family = text.counter(name, help);
         for (Row row : rows) {
-            for (InterfaceUsage network : row.group().network()) {
+            for (NetworkInterfaceUsage network : row.group().network()) {
                 family.sample(row.labels().add("interface", network.name()), value.applyAsLong(which.apply(network)));
             }
         }

@@ -15,7 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.nakhoda.node.volume.PodFiles;
+import org.nakhoda.node.volume.PodDirectoryLayout;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -82,7 +82,7 @@ record DiskUsage(long bytes, long inodes) {
     }
 
     /** The hosts file and termination messages of each pod, by uid. Containers can write to them without a volume. */
-    static Map<String, DiskUsage> ofPodFiles(PodFiles files, Collection<Pod> pods) {
+    static Map<String, DiskUsage> ofPodFiles(PodDirectoryLayout files, Collection<Pod> pods) {
         Map<Path, String> owners = new HashMap<>();
         for (Pod pod : pods) {
             String uid = pod.getMetadata().getUid();

@@ -22,7 +22,7 @@ import org.nakhoda.node.machine.MachineInfo;
 import org.nakhoda.node.runtime.PodIdentity;
 import org.nakhoda.node.runtime.RuntimeLabels;
 import org.nakhoda.node.volume.EmptyDirs;
-import org.nakhoda.node.volume.PodFiles;
+import org.nakhoda.node.volume.PodDirectoryLayout;
 
 /** Collects the signals on which evictions are based. Unlike the pages of figures it takes nothing from an earlier count. */
 public final class EvictionSignalCollector {
@@ -30,11 +30,11 @@ public final class EvictionSignalCollector {
     private final CriClient cri;
     private final CgroupStatsReader groups;
     private final PodCgroups names;
-    private final PodFiles files;
+    private final PodDirectoryLayout files;
     private final FileSystemStats disks;
 
     public EvictionSignalCollector(
-            CriClient cri, CgroupStatsReader groups, PodCgroups names, PodFiles files, InstantSource clock) {
+            CriClient cri, CgroupStatsReader groups, PodCgroups names, PodDirectoryLayout files, InstantSource clock) {
         this.cri = cri;
         this.groups = groups;
         this.names = names;

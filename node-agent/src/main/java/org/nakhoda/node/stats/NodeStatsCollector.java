@@ -145,7 +145,7 @@ final class NodeStatsCollector {
     /** @param withNetwork for one group of each network only, so that sums are right */
     private Optional<CgroupSample> measureWithProcesses(Owner owner, Instant since, boolean withNetwork) {
         List<Long> members = groups.processes(owner.id());
-        List<InterfaceUsage> network = withNetwork && !members.isEmpty()
+        List<NetworkInterfaceUsage> network = withNetwork && !members.isEmpty()
                 ? processes.network(members.get(0).toString())
                 : List.of();
         Optional<ProcFs.OpenDescriptors> open = Optional.of(processes.open(members));

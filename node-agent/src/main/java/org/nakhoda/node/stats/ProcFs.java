@@ -39,9 +39,9 @@ final class ProcFs {
     }
 
     /** The interfaces of the network that the process is in. */
-    List<InterfaceUsage> network(String process) {
+    List<NetworkInterfaceUsage> network(String process) {
         try {
-            return InterfaceUsage.parse(Files.readString(proc.resolve(process + "/net/dev")));
+            return NetworkInterfaceUsage.parse(Files.readString(proc.resolve(process + "/net/dev")));
         } catch (IOException e) {
             return List.of();
         }

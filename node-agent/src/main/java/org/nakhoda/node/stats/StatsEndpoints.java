@@ -23,9 +23,9 @@ import org.nakhoda.node.cri.v1.ContainerStats;
 import org.nakhoda.node.machine.MachineInfo;
 import org.nakhoda.node.probe.ProbeCounters;
 import org.nakhoda.node.runtime.RunningPod;
-import org.nakhoda.node.runtime.RunningPods;
+import org.nakhoda.node.runtime.RunningPodLister;
 import org.nakhoda.node.volume.CsiMountedVolumes;
-import org.nakhoda.node.volume.PodFiles;
+import org.nakhoda.node.volume.PodDirectoryLayout;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,9 +42,9 @@ public final class StatsEndpoints implements AutoCloseable {
     private final String nodeName;
     private final InstantSource clock;
     private final Instant started;
-    private final RunningPods running;
+    private final RunningPodLister running;
     private final NodeStatsCollector meter;
-    private final CpuRates rates = new CpuRates();
+    private final CpuUsageRateTracker rates = new CpuUsageRateTracker();
     private final FileSystemStats disks;
     private final VolumeUsageCollector volumes;
     private final StorageStatsCollector storage;
@@ -63,7 +63,7 @@ public final class StatsEndpoints implements AutoCloseable {
             CriClient cri,
             CgroupStatsReader groups,
             PodCgroups cgroups,
-            PodFiles files,
+            PodDirectoryLayout files,
             Supplier<Collection<Pod>> pods,
             ProbeCounters probes,
             CsiMountedVolumes drivers,
@@ -74,7 +74,7 @@ public final class StatsEndpoints implements AutoCloseable {
         this.nodeName = nodeName;
         this.clock = clock;
         this.started = clock.instant();
-        this.running = new RunningPods(sources.cri, sources.pods);
+        this.running = new RunningPodLister(sources.cri, sources.pods);
         this.meter = new NodeStatsCollector(sources.groups, sources.cgroups, new ProcFs(Path.of("/proc")));
         this.disks = new FileSystemStats(clock);
         this.volumes = new VolumeUsageCollector(sources.files, disks, sources.drivers, sources.pods);

@@ -19,11 +19,11 @@ final class StatsSummary {
     private static final String MAIN_INTERFACE = "eth0";
 
     private final NodeUsage usage;
-    private final CpuRates rates;
+    private final CpuUsageRateTracker rates;
     private final Optional<StorageSummary> storage;
 
     /** @param storage empty if only processors and memory were asked for */
-    private StatsSummary(NodeUsage usage, CpuRates rates, Optional<StorageStats> storage) {
+    private StatsSummary(NodeUsage usage, CpuUsageRateTracker rates, Optional<StorageStats> storage) {
         this.usage = usage;
         this.rates = rates;
         this.storage = storage.map(disks -> new StorageSummary(disks, usage.time()));
@@ -33,7 +33,11 @@ final class StatsSummary {
     record Processes(long limit, long running) {}
 
     static ObjectNode of(
-            String nodeName, Processes processes, NodeUsage usage, CpuRates rates, Optional<StorageStats> storage) {
+            String nodeName,
+            Processes processes,
+            NodeUsage usage,
+            CpuUsageRateTracker rates,
+            Optional<StorageStats> storage) {
         StatsSummary summary = new StatsSummary(usage, rates, storage);
         ObjectNode whole = Json.object();
         summary.node(whole.putObject("node").put("nodeName", nodeName), processes);
@@ -134,7 +138,7 @@ final class StatsSummary {
                 .put("avg300", share.average300());
     }
 
-    private void network(ObjectNode entry, List<InterfaceUsage> interfaces) {
+    private void network(ObjectNode entry, List<NetworkInterfaceUsage> interfaces) {
         ObjectNode network = entry.putObject("network").put("time", time(usage.time()));
         interfaces.stream()
                 .filter(one -> one.name().equals(MAIN_INTERFACE))
@@ -144,7 +148,7 @@ final class StatsSummary {
         interfaces.forEach(one -> passed(all.addObject(), one));
     }
 
-    private static void passed(ObjectNode entry, InterfaceUsage network) {
+    private static void passed(ObjectNode entry, NetworkInterfaceUsage network) {
         entry.put("name", network.name())
                 .put("rxBytes", network.received().bytes())
                 .put("rxErrors", network.received().errors())

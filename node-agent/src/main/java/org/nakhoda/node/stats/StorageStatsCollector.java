@@ -10,7 +10,7 @@ import org.nakhoda.node.cri.v1.ContainerStats;
 import org.nakhoda.node.cri.v1.FilesystemUsage;
 import org.nakhoda.node.runtime.PodIdentity;
 import org.nakhoda.node.runtime.RunningPod;
-import org.nakhoda.node.volume.PodFiles;
+import org.nakhoda.node.volume.PodDirectoryLayout;
 
 /**
  * Collects the usage of the node's disks. The runtime counts images and containers' layers by itself, logs are a few files each, and volumes
@@ -18,11 +18,12 @@ import org.nakhoda.node.volume.PodFiles;
  */
 final class StorageStatsCollector {
     private final CriClient cri;
-    private final PodFiles files;
+    private final PodDirectoryLayout files;
     private final FileSystemStats disks;
     private final VolumeUsageCollector volumes;
 
-    StorageStatsCollector(CriClient cri, PodFiles files, FileSystemStats disks, VolumeUsageCollector volumes) {
+    StorageStatsCollector(
+            CriClient cri, PodDirectoryLayout files, FileSystemStats disks, VolumeUsageCollector volumes) {
         this.cri = cri;
         this.files = files;
         this.disks = disks;

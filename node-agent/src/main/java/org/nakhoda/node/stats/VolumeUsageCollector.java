@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 import org.nakhoda.node.volume.BoundClaim;
 import org.nakhoda.node.volume.CsiMountedVolumes;
 import org.nakhoda.node.volume.EmptyDirs;
-import org.nakhoda.node.volume.PodFiles;
+import org.nakhoda.node.volume.PodDirectoryLayout;
 
 /**
  * Collects the disk usage of all pods' volumes. Counting files may take long, so it is done beside requests, which get what was counted
@@ -20,7 +20,7 @@ import org.nakhoda.node.volume.PodFiles;
  * to count.
  */
 final class VolumeUsageCollector {
-    private final PodFiles files;
+    private final PodDirectoryLayout files;
     private final FileSystemStats disks;
     private final CsiMountedVolumes drivers;
     private final Supplier<Collection<Pod>> pods;
@@ -28,7 +28,10 @@ final class VolumeUsageCollector {
     private volatile Map<String, DiskUsage> podFiles = Map.of();
 
     VolumeUsageCollector(
-            PodFiles files, FileSystemStats disks, CsiMountedVolumes drivers, Supplier<Collection<Pod>> pods) {
+            PodDirectoryLayout files,
+            FileSystemStats disks,
+            CsiMountedVolumes drivers,
+            Supplier<Collection<Pod>> pods) {
         this.drivers = drivers;
         this.files = files;
         this.disks = disks;

@@ -69,11 +69,11 @@ final class PodConditions {
     }
 
     private PodCondition restarting() {
-        if (phase.equals(PodPhase.SUCCEEDED) || phase.equals(PodPhase.FAILED)) {
+        if (phase.equals(PodPhaseCalculator.SUCCEEDED) || phase.equals(PodPhaseCalculator.FAILED)) {
             return condition(
                     NodeOwnedConditions.RESTARTING,
                     false,
-                    phase.equals(PodPhase.FAILED) ? "PodFailed" : COMPLETED,
+                    phase.equals(PodPhaseCalculator.FAILED) ? "PodFailed" : COMPLETED,
                     null);
         }
         return new PodRestartRound(facts.pod(), facts.runtime())
@@ -90,7 +90,7 @@ final class PodConditions {
     private PodCondition initialized(List<PodCondition> present) {
         List<String> incomplete = new ArrayList<>();
         for (Container container : facts.pod().getSpec().getInitContainers()) {
-            boolean done = PodPhase.find(init, container.getName())
+            boolean done = PodPhaseCalculator.find(init, container.getName())
                     .filter(s -> PodSpecs.isSidecar(container)
                             ? Boolean.TRUE.equals(s.getStarted())
                             : s.getState().getTerminated() != null
@@ -100,7 +100,7 @@ final class PodConditions {
                 incomplete.add(container.getName());
             }
         }
-        if (phase.equals(PodPhase.SUCCEEDED)) {
+        if (phase.equals(PodPhaseCalculator.SUCCEEDED)) {
             return condition(NodeOwnedConditions.INITIALIZED, true, COMPLETED, null);
         }
         boolean mainHasRun = main.stream()
@@ -118,15 +118,15 @@ final class PodConditions {
     }
 
     private PodCondition containersReady() {
-        if (phase.equals(PodPhase.SUCCEEDED)) {
+        if (phase.equals(PodPhaseCalculator.SUCCEEDED)) {
             return condition(NodeOwnedConditions.CONTAINERS_READY, false, COMPLETED, null);
         }
-        if (phase.equals(PodPhase.FAILED)) {
+        if (phase.equals(PodPhaseCalculator.FAILED)) {
             return condition(NodeOwnedConditions.CONTAINERS_READY, false, "PodFailed", null);
         }
         List<String> unready = new ArrayList<>();
         for (Container container : PodSpecs.sidecars(facts.pod())) {
-            PodPhase.find(init, container.getName())
+            PodPhaseCalculator.find(init, container.getName())
                     .filter(s -> !Boolean.TRUE.equals(s.getReady()))
                     .ifPresent(s -> unready.add(s.getName()));
         }

@@ -34,9 +34,9 @@ public final class EmptyDirs {
         Files.createDirectories(directory);
         if (!isOnDisk(source) && !MountInfo.isAt(directory)) {
             if (medium(source).equals(MEMORY)) {
-                Mounts.ensureMemory(directory, memory(pod, source));
+                AgentMounts.ensureMemory(directory, memory(pod, source));
             } else {
-                Mounts.hugePages(
+                AgentMounts.hugePages(
                         directory,
                         size(
                                 medium(source),

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.nakhoda.node.budget.HeapBudget;
+import org.nakhoda.node.budget.PodWorkerHeapBudget;
 import org.nakhoda.node.objects.ReferencedObjects;
 import org.nakhoda.node.runtime.PodIdentity;
 import org.nakhoda.node.spec.DownwardApi;
@@ -32,10 +32,10 @@ final class ProjectedVolumeContent {
     private static final long DEFAULT_TOKEN_SECONDS = 3600;
 
     private final ReferencedObjects objects;
-    private final HeapBudget.Lease lease;
+    private final PodWorkerHeapBudget.Lease lease;
 
     /** @param lease for one volume, until it is written */
-    ProjectedVolumeContent(ReferencedObjects objects, HeapBudget.Lease lease) {
+    ProjectedVolumeContent(ReferencedObjects objects, PodWorkerHeapBudget.Lease lease) {
         this.lease = lease;
         this.objects = objects;
     }

@@ -97,7 +97,7 @@ public final class SubPaths {
     /** When the container has started, and so has mounts of its own, or will not start. */
     public static void release(Path pins) throws IOException {
         if (Files.exists(pins)) {
-            Mounts.removeAll(pins);
+            AgentMounts.removeAll(pins);
             DirectoryTrees.delete(pins);
         }
     }

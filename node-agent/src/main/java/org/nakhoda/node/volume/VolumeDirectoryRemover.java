@@ -22,10 +22,10 @@ public final class VolumeDirectoryRemover {
     private static final Logger LOG = LoggerFactory.getLogger(VolumeDirectoryRemover.class);
 
     private final ReentrantLock working = new ReentrantLock();
-    private final PodFiles files;
+    private final PodDirectoryLayout files;
     private final KubernetesClient client;
 
-    public VolumeDirectoryRemover(PodFiles files, KubernetesClient client) {
+    public VolumeDirectoryRemover(PodDirectoryLayout files, KubernetesClient client) {
         this.files = files;
         this.client = client;
     }

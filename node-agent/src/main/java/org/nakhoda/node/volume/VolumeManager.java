@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.nakhoda.node.budget.HeapBudget;
+import org.nakhoda.node.budget.PodWorkerHeapBudget;
 import org.nakhoda.node.event.PodEvents;
 import org.nakhoda.node.objects.ReferencedObjects;
 import org.nakhoda.node.spec.DownwardApi;
@@ -23,26 +23,26 @@ import org.nakhoda.node.spec.PodSpecs;
  * called at any time and again. What is secret stays in memory.
  */
 public final class VolumeManager {
-    private final PodFiles files;
+    private final PodDirectoryLayout files;
     private final ReferencedObjects objects;
-    private final HeapBudget budget = new HeapBudget(48 << 20);
-    private final ClaimedVolumes claimed;
+    private final PodWorkerHeapBudget budget = new PodWorkerHeapBudget(48 << 20);
+    private final LocalPersistentVolumes claimed;
     private final CsiMountedVolumes drivers;
-    private final KubeletLayout layout;
+    private final KubeletVolumePaths layout;
 
     /** @param node this one; empty while it is not known */
     public VolumeManager(
-            PodFiles files,
+            PodDirectoryLayout files,
             ReferencedObjects objects,
             Supplier<Optional<Node>> node,
             CsiMountedVolumes drivers,
             PodEvents events) {
         this.drivers = drivers;
         this.files = files;
-        this.layout = new KubeletLayout(files.kubelet());
+        this.layout = new KubeletVolumePaths(files.kubelet());
         this.objects = objects;
 
-        this.claimed = new ClaimedVolumes(files, objects, node, events);
+        this.claimed = new LocalPersistentVolumes(files, objects, node, events);
     }
 
     /**
@@ -55,9 +55,9 @@ public final class VolumeManager {
             if (volume.getImage() != null) {
                 continue; // the runtime mounts it
             }
-            try (HeapBudget.Lease lease = budget.lease()) {
+            try (PodWorkerHeapBudget.Lease lease = budget.lease()) {
                 Path path = prepare(pod, placement, volume, new ProjectedVolumeContent(objects, lease));
-                Optional<KubeletLayout.Plugin> plugin = KubeletLayout.Plugin.of(volume);
+                Optional<KubeletVolumePaths.Plugin> plugin = KubeletVolumePaths.Plugin.of(volume);
                 if (plugin.isPresent()) {
                     layout.show(pod.getMetadata().getUid(), plugin.get(), volume.getName(), path);
                 }
@@ -134,7 +134,7 @@ public final class VolumeManager {
 
     private Path written(Path directory, VolumePayload payload, Optional<Long> group) throws IOException {
         if (directory.startsWith(files.memory())) {
-            Mounts.ensureMemory(files.memory(), 0);
+            AgentMounts.ensureMemory(files.memory(), 0);
         }
         new AtomicWriter(directory, group.orElse(null)).write(payload);
         if (group.isPresent()) {
@@ -162,7 +162,7 @@ public final class VolumeManager {
     /** Unmounts and deletes everything of a pod that is gone. */
     public void remove(String uid) throws IOException {
         layout.remove(uid);
-        Mounts.removeAll(files.pod(uid));
+        AgentMounts.removeAll(files.pod(uid));
         DirectoryTrees.delete(files.memoryOf(uid));
         DirectoryTrees.delete(files.pod(uid));
         objects.forget(uid);

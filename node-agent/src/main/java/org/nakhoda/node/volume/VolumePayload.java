@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.nakhoda.node.budget.HeapBudget;
+import org.nakhoda.node.budget.PodWorkerHeapBudget;
 
 /** The files of a volume whose content comes from the cluster, by path below the volume. */
 public final class VolumePayload {
@@ -18,10 +18,10 @@ public final class VolumePayload {
     private static final int FILE_OVERHEAD = 256;
 
     private final Map<String, Content> files = new TreeMap<>();
-    private final HeapBudget.Lease lease;
+    private final PodWorkerHeapBudget.Lease lease;
     private long size;
 
-    public VolumePayload(HeapBudget.Lease lease) {
+    public VolumePayload(PodWorkerHeapBudget.Lease lease) {
         this.lease = lease;
     }
 

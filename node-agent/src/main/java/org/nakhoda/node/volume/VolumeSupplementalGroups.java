@@ -21,7 +21,7 @@ public final class VolumeSupplementalGroups {
     private VolumeSupplementalGroups() {}
 
     /** Once for each pod, after its claims are bound. As in Kubernetes, a value that is no group ID is ignored. */
-    static void save(Pod pod, PodFiles files, ReferencedObjects objects) throws IOException {
+    static void save(Pod pod, PodDirectoryLayout files, ReferencedObjects objects) throws IOException {
         Path file = files.volumeGroups(pod.getMetadata().getUid());
         if (PodVolumeClaims.of(pod).isEmpty() || Files.exists(file)) {
             return;
@@ -47,7 +47,7 @@ public final class VolumeSupplementalGroups {
         Files.move(written, file, StandardCopyOption.ATOMIC_MOVE);
     }
 
-    public static List<Long> of(Pod pod, PodFiles files) throws IOException {
+    public static List<Long> of(Pod pod, PodDirectoryLayout files) throws IOException {
         Path file = files.volumeGroups(pod.getMetadata().getUid());
         return Files.exists(file)
                 ? Files.readAllLines(file).stream().map(Long::valueOf).toList()

@@ -10,7 +10,7 @@ final class AddressHolderProcess {
 
     /** @param arguments the node's own address and the one to hold */
     public static void main(String[] arguments) throws IOException, InterruptedException {
-        AnnouncedAddresses link = new AnnouncedAddresses(IpAddress.parse(arguments[0]));
+        ProxyNeighborAddresses link = new ProxyNeighborAddresses(IpAddress.parse(arguments[0]));
         while (link.hold(Set.of(IpAddress.parse(arguments[1])))) {
             Thread.sleep(1100);
         }

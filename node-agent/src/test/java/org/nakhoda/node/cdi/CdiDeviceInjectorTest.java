@@ -91,7 +91,7 @@ class CdiDeviceInjectorTest {
             """)
     void only_runtimes_that_are_known_for_it_are_relied_on(
             String runtime, String release, String config, boolean does) {
-        assertThat(CdiSupport.of(runtime, release, config)).isEqualTo(does);
+        assertThat(RuntimeCdiSupport.of(runtime, release, config)).isEqualTo(does);
     }
 
     @Test

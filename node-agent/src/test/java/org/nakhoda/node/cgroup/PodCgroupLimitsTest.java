@@ -99,6 +99,6 @@ class PodCgroupLimitsTest {
     @ParameterizedTest
     @CsvSource({"2, 1", "1024, 39", "262144, 10000"})
     void sharesOfVersionOneHaveAWeightInVersionTwo(long shares, long weight) {
-        assertThat(CpuUnits.weight(shares)).isEqualTo(weight);
+        assertThat(CpuShareConversions.weight(shares)).isEqualTo(weight);
     }
 }

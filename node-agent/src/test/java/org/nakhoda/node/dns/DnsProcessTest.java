@@ -118,7 +118,7 @@ class DnsProcessTest {
                 DnsNames.absolute("cluster.local"),
                 7,
                 List.of("shop"),
-                ClusterRecordsTest.ENTRIES);
+                ClusterZoneResolverTest.ENTRIES);
 
         written.write(files.zone());
 
@@ -172,7 +172,7 @@ class DnsProcessTest {
     private String lookUp() throws IOException {
         SimpleResolver resolver = new SimpleResolver(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
         resolver.setTimeout(Duration.ofMinutes(1));
-        return resolver.send(Question.of(DnsNames.absolute("web.shop.svc.cluster.local"), Type.A)
+        return resolver.send(QueryCacheKey.of(DnsNames.absolute("web.shop.svc.cluster.local"), Type.A)
                         .toQuery(1, 512))
                 .getSection(Section.ANSWER)
                 .get(0)

@@ -72,7 +72,7 @@ class ResolverTest {
                 "# comment\nnameserver 10.96.0.10\nnameserver " + FIRST + "\nnameserver " + SECOND + " # second\n");
         DnsSettings.Server stub = new DnsSettings.Server(IpAddress.parse(STUB), 53);
         resolver = new Resolver(
-                () -> ClusterRecordsTest.ZONE,
+                () -> ClusterZoneResolverTest.ZONE,
                 new DnsSettings(
                         List.of(),
                         file,
@@ -122,10 +122,10 @@ class ResolverTest {
     @Test
     void a_full_cache_drops_what_was_used_least_recently() {
         ReplyCache cache = new ReplyCache(600, () -> 0);
-        List<Question> questions = Stream.of("a", "b", "c")
-                .map(name -> Question.of(DnsNames.absolute(name), Type.A))
+        List<QueryCacheKey> questions = Stream.of("a", "b", "c")
+                .map(name -> QueryCacheKey.of(DnsNames.absolute(name), Type.A))
                 .toList();
-        for (Question question : questions) {
+        for (QueryCacheKey question : questions) {
             cache.get(questions.get(0));
             cache.put(question, Reply.authoritative(List.of(), List.of()));
         }
@@ -200,10 +200,10 @@ class ResolverTest {
         silent.add(STUB);
         List<byte[]> responses = new ArrayList<>();
         for (int i = 0; i < 2_000; i++) {
-            send(Question.of(DnsNames.absolute(i + ".corp.example"), Type.A), "10.244.0.2", responses::add);
+            send(QueryCacheKey.of(DnsNames.absolute(i + ".corp.example"), Type.A), "10.244.0.2", responses::add);
         }
         assertThat(asked).hasSize(16);
-        send(Question.of(DnsNames.absolute("other.corp.example"), Type.A), "10.244.0.3", response -> {});
+        send(QueryCacheKey.of(DnsNames.absolute("other.corp.example"), Type.A), "10.244.0.3", response -> {});
         assertThat(asked).hasSize(17);
 
         assertThat(answer("a.example", Type.A)).containsExactly(FIRST);
@@ -215,7 +215,7 @@ class ResolverTest {
     /** A server answers with its own address. */
     private void exchange(
             InetSocketAddress server,
-            Question question,
+            QueryCacheKey question,
             int udpSize,
             boolean tcp,
             Duration timeout,
@@ -249,7 +249,7 @@ class ResolverTest {
         }
     }
 
-    private void send(Question question, String from, Consumer<byte[]> respond) {
+    private void send(QueryCacheKey question, String from, Consumer<byte[]> respond) {
         resolver.answer(
                 Query.of(question.toQuery(1, 512).toWire()).orElseThrow(),
                 IpAddress.parse(from).toInetAddress(),
@@ -259,7 +259,7 @@ class ResolverTest {
 
     private Message ask(String name, int type) {
         List<byte[]> responses = new ArrayList<>();
-        send(Question.of(Name.fromConstantString(name + "."), type), "10.244.0.2", responses::add);
+        send(QueryCacheKey.of(Name.fromConstantString(name + "."), type), "10.244.0.2", responses::add);
         while (responses.isEmpty()) {
             runNext();
         }

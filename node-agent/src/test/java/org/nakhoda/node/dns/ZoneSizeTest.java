@@ -28,7 +28,7 @@ class ZoneSizeTest {
     @Test
     void a_service_beyond_its_namespaces_share_costs_only_its_own_records() {
         Service huge = headless("greedy", "huge");
-        ZoneContent content = new ZoneContent(
+        ZoneBuilder content = new ZoneBuilder(
                 List.of(huge, headless("greedy", "small"), headless("other", "small")),
                 List.of(
                         slice("greedy", "huge", 1, 3_000),
@@ -46,8 +46,8 @@ class ZoneSizeTest {
 
     @Test
     void the_work_for_a_query_does_not_grow_with_endpoints_times_ports() {
-        ZoneContent content = new ZoneContent(
-                List.of(headless("shop", "db")), List.of(slice("shop", "db", 1_000, 1_000)), ZoneContent.BUDGET_BYTES);
+        ZoneBuilder content = new ZoneBuilder(
+                List.of(headless("shop", "db")), List.of(slice("shop", "db", 1_000, 1_000)), ZoneBuilder.BUDGET_BYTES);
 
         assertThat(records(
                         new Zone(DnsNames.absolute("cluster.local"), 1, List.of(), content.entries()),
@@ -57,7 +57,7 @@ class ZoneSizeTest {
     }
 
     private static List<Record> records(Zone zone, String service, int type) {
-        return new ClusterRecords(zone)
+        return new ClusterZoneResolver(zone)
                 .answer(DnsNames.absolute(service + ".svc.cluster.local"), type)
                 .orElseThrow()
                 .answer();
@@ -70,8 +70,8 @@ class ZoneSizeTest {
     }
 
     private static Duration pauseWithEndpoints(int endpoints) {
-        return ZonePublisher.pauseAfter(new ZoneContent(
-                List.of(headless("shop", "db")), List.of(slice("shop", "db", 1, endpoints)), ZoneContent.BUDGET_BYTES));
+        return ZonePublisher.pauseAfter(new ZoneBuilder(
+                List.of(headless("shop", "db")), List.of(slice("shop", "db", 1, endpoints)), ZoneBuilder.BUDGET_BYTES));
     }
 
     @Test

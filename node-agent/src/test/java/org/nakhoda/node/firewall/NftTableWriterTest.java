@@ -17,7 +17,7 @@ class NftTableWriterTest {
     @ValueSource(strings = {"flush ruleset", "delete table inet try", "flush table inet try"})
     void a_table_that_a_firewall_reload_removed_is_restored(String reload) throws IOException {
         try (TestNamespace namespace = new TestNamespace()) {
-            Nftables nft = namespace.nft();
+            NftCommand nft = namespace.nft();
             NftTableWriter store = new NftTableWriter(nft);
             store.apply(dropping("192.0.2.1"));
             assertThat(store.restore()).isFalse();
@@ -38,7 +38,7 @@ class NftTableWriterTest {
     @Test
     void a_saved_copy_of_an_older_table_is_replaced() throws IOException {
         try (TestNamespace namespace = new TestNamespace()) {
-            Nftables nft = namespace.nft();
+            NftCommand nft = namespace.nft();
             NftTableWriter store = new NftTableWriter(nft);
             store.apply(dropping("192.0.2.1"));
             String saved = nft.run("list", "ruleset");
@@ -56,7 +56,7 @@ class NftTableWriterTest {
     void the_next_agent_restores_the_saved_table_until_it_has_its_own(String reload, @TempDir Path directory)
             throws IOException {
         try (TestNamespace namespace = new TestNamespace()) {
-            Nftables nft = namespace.nft();
+            NftCommand nft = namespace.nft();
             NftTableWriter store = new NftTableWriter(nft);
             store.apply(dropping("192.0.2.1"));
             store.saveTo(new SavedNftTable(nft, "inet try", directory));

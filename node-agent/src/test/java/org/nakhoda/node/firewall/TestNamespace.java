@@ -20,8 +20,8 @@ public final class TestNamespace implements AutoCloseable {
         return List.of("ip", "netns", "exec", name);
     }
 
-    public Nftables nft() {
-        return new Nftables(enter());
+    public NftCommand nft() {
+        return new NftCommand(enter());
     }
 
     @Override

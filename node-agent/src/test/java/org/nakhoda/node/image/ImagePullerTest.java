@@ -81,7 +81,7 @@ class ImagePullerTest {
                 cri,
                 new ImagePullCredentials(
                         null, List.of(folder.resolve("config.json")), new CredentialProviders(settings, null, clock)),
-                new ImagePullRecords(folder.resolve("pulls.json"), settings),
+                new ImagePullAuthorizationRecords(folder.resolve("pulls.json"), settings),
                 1,
                 executor,
                 PodEvents.NONE,

@@ -44,12 +44,12 @@ class ContainerLogReaderTest {
     void aLineThatTheRuntimeDidNotSplitIsTruncated() throws IOException {
         try (RandomAccessFile file =
                 new RandomAccessFile(directory.resolve("0.log").toFile(), "rw")) {
-            file.seek(2L * LineReader.MAX_LINE);
+            file.seek(2L * GrowingFileLineReader.MAX_LINE);
             file.writeBytes("\nnext\n");
             file.seek(0);
-            LineReader reader = new LineReader(file);
+            GrowingFileLineReader reader = new GrowingFileLineReader(file);
 
-            assertThat(reader.next().length).isEqualTo(LineReader.MAX_LINE);
+            assertThat(reader.next().length).isEqualTo(GrowingFileLineReader.MAX_LINE);
             assertThat(reader.next()).asString().isEqualTo("next");
         }
     }

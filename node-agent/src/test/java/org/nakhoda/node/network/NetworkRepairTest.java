@@ -40,7 +40,7 @@ class NetworkRepairTest {
                     ip address add 10.244.1.1/32 dev veth1; ip route add 10.244.1.2 dev veth1
                     ip address add fd00:244:0:1::1/128 dev veth1 nodad; ip route add fd00:244:0:1::2 dev veth1
                     """);
-            NodeBridge bridge = new NodeBridge(
+            NodeAddressDevice bridge = new NodeAddressDevice(
                     List.of(IpRange.parse("10.244.0.0/16"), IpRange.parse("fd00:244::/56")),
                     List.of(IpRange.parse("10.96.0.0/16")),
                     List.of(IpAddress.parse("10.96.0.10")));

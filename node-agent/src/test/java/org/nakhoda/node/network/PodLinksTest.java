@@ -22,7 +22,7 @@ import org.nakhoda.api.net.IpPrefix;
 import org.nakhoda.api.net.IpRange;
 import org.nakhoda.api.net.IpRange.Family;
 import org.nakhoda.host.process.HostCommand;
-import org.nakhoda.node.network.NodeBridge.BridgeState;
+import org.nakhoda.node.network.NodeAddressDevice.BridgeState;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -30,7 +30,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Nodes as network namespaces of the test's own, with pods that the real CNI plugins link to them. */
 class PodLinksTest {
     private static final Path PLUGINS = Path.of("/usr/lib/cni");
-    private static final NodeBridge BRIDGE = new NodeBridge(
+    private static final NodeAddressDevice BRIDGE = new NodeAddressDevice(
             List.of(IpRange.parse("10.244.0.0/16"), IpRange.parse("fd00:10:244::/56")),
             List.of(IpRange.parse("10.96.0.0/16"), IpRange.parse("fd00:10:96::/112")),
             List.of(IpAddress.parse("10.96.0.10"), IpAddress.parse("fd00:10:96::a")));

@@ -9,13 +9,13 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.nakhoda.node.volume.PodFiles;
+import org.nakhoda.node.volume.PodDirectoryLayout;
 
 @Timeout(60)
 class OrphanedPodCleanerTest {
     @Test
     void a_folder_that_cannot_go_holds_up_no_other_and_is_tried_until_it_can(@TempDir Path data) throws Exception {
-        PodFiles files = PodFiles.under(data);
+        PodDirectoryLayout files = PodDirectoryLayout.under(data);
         Path pods = files.pods();
         Files.createDirectories(pods.resolve("free"));
         Path obstacle =

@@ -32,8 +32,8 @@ import org.nakhoda.node.runtime.RuntimeContainer;
 import org.nakhoda.node.runtime.RuntimeContainer.State;
 import org.nakhoda.node.runtime.RuntimeFixtures;
 import org.nakhoda.node.runtime.RuntimeLabels;
+import org.nakhoda.node.status.PodStatusGenerator;
 import org.nakhoda.node.status.PodStatusInputs;
-import org.nakhoda.node.status.PodStatuses;
 
 /** What is done, and what is said, when a container ends that has {@code restartPolicyRules}. */
 class RestartRulesTest {
@@ -79,7 +79,7 @@ class RestartRulesTest {
 
     private static PodStatus status(Pod pod, PodRuntimeState runtime, boolean terminal) {
         List<String> addresses = List.of("10.0.0.1");
-        return PodStatuses.of(new PodStatusInputs(
+        return PodStatusGenerator.of(new PodStatusInputs(
                 pod,
                 runtime,
                 FixedProbeResults.GOOD,

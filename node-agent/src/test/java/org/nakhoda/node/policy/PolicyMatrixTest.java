@@ -28,7 +28,7 @@ import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.api.net.IpPrefix;
 import org.nakhoda.node.firewall.Protocol;
 import org.nakhoda.node.policy.NetworkPod.Port;
-import org.nakhoda.node.policy.PolicyRules.Cluster;
+import org.nakhoda.node.policy.PolicyRuleset.Cluster;
 
 /**
  * Who reaches whom under which policies: the cases of Kubernetes' own tests of NetworkPolicy, with pods a, b and c in the
@@ -186,7 +186,7 @@ class PolicyMatrixTest {
     @MethodSource("cases")
     void pods_reach_whom_their_policies_let_them(
             String name, Reach at80, Reach at81, Collection<NetworkPolicy> policies) throws IOException {
-        network.apply(PolicyRules.of(HERE, cluster(policies, PODS.values())).table());
+        network.apply(PolicyRuleset.of(HERE, cluster(policies, PODS.values())).table());
 
         Set<String> expected = new TreeSet<>(pairs(80, at80));
         expected.addAll(pairs(81, at81));
@@ -198,7 +198,7 @@ class PolicyMatrixTest {
     void a_policy_for_udp_opens_no_tcp() throws IOException {
         NetworkPolicy policy = policy("x", "{ingress: [{ports: [{port: 80, protocol: UDP}]}]}");
         network.apply(
-                PolicyRules.of(HERE, cluster(List.of(policy), PODS.values())).table());
+                PolicyRuleset.of(HERE, cluster(List.of(policy), PODS.values())).table());
 
         assertThat(network.reached(NftFamily.IPV4, "udp", 80)).isEqualTo(pairs(80, ALL));
         assertThat(network.reached(NftFamily.IPV4, "tcp", 80)).isEqualTo(pairs(80, (from, to) -> !in("x", to)));
@@ -234,8 +234,10 @@ class PolicyMatrixTest {
         apply(closed);
         assertThat(network.passes("y/a", "", "udp", "10.96.0.10", 53)).isTrue();
 
-        network.apply(PolicyRules.of(
-                        HERE, new Cluster(List.of(closed), PODS.values(), Map.of(), POD_NETWORKS, ClusterDns.EXEMPT))
+        network.apply(PolicyRuleset.of(
+                        HERE,
+                        new Cluster(
+                                List.of(closed), PODS.values(), Map.of(), POD_NETWORKS, ClusterDnsAsPolicyPeer.EXEMPT))
                 .table());
         assertThat(network.passes("x/a", "", "udp", "10.96.0.10", 53)).isTrue();
     }
@@ -273,7 +275,7 @@ class PolicyMatrixTest {
     @Test
     void an_invalid_policy_isolates_its_pods_and_costs_no_other_policy() throws IOException {
         NetworkPolicy invalid = policy("x", "{ingress: [{}, {from: [{ipBlock: {cidr: '10.0.0.0/8 accept'}}]}]}");
-        PolicyRules.Plan plan = PolicyRules.of(
+        PolicyRuleset.Plan plan = PolicyRuleset.of(
                 HERE, cluster(List.of(invalid, policy("x", "{" + A + ", ingress: [{}]}")), PODS.values()));
         network.apply(plan.table());
 
@@ -287,14 +289,14 @@ class PolicyMatrixTest {
 
     private static void apply(NetworkPolicy policy) throws IOException {
         network.apply(
-                PolicyRules.of(HERE, cluster(List.of(policy), PODS.values())).table());
+                PolicyRuleset.of(HERE, cluster(List.of(policy), PODS.values())).table());
     }
 
     @Test
     void each_node_isolates_its_own_pods_only() {
         NetworkPolicy policy = policy("x", "policyTypes: [Ingress, Egress]");
 
-        assertThat(PolicyRules.of("elsewhere", cluster(List.of(policy), PODS.values()))
+        assertThat(PolicyRuleset.of("elsewhere", cluster(List.of(policy), PODS.values()))
                         .table()
                         .chains())
                 .doesNotContainKeys("ingress", "egress", "egress-dns");
@@ -352,7 +354,7 @@ class PolicyMatrixTest {
         Map<String, Map<String, String>> namespaces = new TreeMap<>();
         pods.forEach(pod -> namespaces.put(pod.namespace(), Map.of("kubernetes.io/metadata.name", pod.namespace())));
         namespaces.put("kube-system", Map.of("kubernetes.io/metadata.name", "kube-system"));
-        return new Cluster(policies, pods, namespaces, POD_NETWORKS, new ClusterDns(DNS, POD_NETWORKS));
+        return new Cluster(policies, pods, namespaces, POD_NETWORKS, new ClusterDnsAsPolicyPeer(DNS, POD_NETWORKS));
     }
 
     /** @param spec as YAML */

@@ -31,9 +31,9 @@ import org.nakhoda.api.net.IpRange;
 import org.nakhoda.node.budget.SmallHeap;
 import org.nakhoda.node.event.ObjectWarnings;
 import org.nakhoda.node.firewall.HostileText;
+import org.nakhoda.node.firewall.NftCommand;
 import org.nakhoda.node.firewall.NftTable;
 import org.nakhoda.node.firewall.NftTableWriter;
-import org.nakhoda.node.firewall.Nftables;
 import org.nakhoda.node.firewall.TestNamespace;
 
 /** Whatever policies and other nodes' pods say, the kernel accepts the table, and it stays within its bounds. */
@@ -44,7 +44,7 @@ class UntrustedPoliciesTest {
     void nft_accepts_the_rules_of_any_objects_and_no_text_reaches_the_script() throws IOException {
         HostileText text = new HostileText(new Random(20261226));
         try (TestNamespace namespace = new TestNamespace()) {
-            NftTable before = NftTable.empty(PolicyRules.TABLE);
+            NftTable before = NftTable.empty(PolicyRuleset.TABLE);
             namespace.nft().load(before.replacement());
             for (int round = 0; round < 20; round++) {
                 List<NetworkPod> pods = IntStream.range(0, 30)
@@ -54,7 +54,7 @@ class UntrustedPoliciesTest {
                 List<NetworkPolicy> policies = IntStream.range(0, 30)
                         .mapToObj(i -> randomPolicy(i, text))
                         .toList();
-                NftTable table = PolicyRules.of("here", PolicyMatrixTest.cluster(policies, pods))
+                NftTable table = PolicyRuleset.of("here", PolicyMatrixTest.cluster(policies, pods))
                         .table();
                 String script = table.changesFrom(before);
 
@@ -142,8 +142,8 @@ class UntrustedPoliciesTest {
 
     @Test
     void rules_do_not_grow_as_peers_times_ports() {
-        PolicyRules.Plan plan =
-                PolicyRules.of("here", PolicyMatrixTest.cluster(List.of(wide("team0", 300)), pods(100)));
+        PolicyRuleset.Plan plan =
+                PolicyRuleset.of("here", PolicyMatrixTest.cluster(List.of(wide("team0", 300)), pods(100)));
 
         assertThat(plan.warnings()).isEmpty();
         assertThat(plan.table()
@@ -158,7 +158,7 @@ class UntrustedPoliciesTest {
     @Test
     void a_policy_beyond_its_namespaces_share_fails_closed_and_costs_only_itself() {
         NetworkPolicy greedy = greedy("team0", "greedy");
-        PolicyRules.Plan plan = PolicyRules.of(
+        PolicyRuleset.Plan plan = PolicyRuleset.of(
                 "here", PolicyMatrixTest.cluster(List.of(greedy, wide("team0", 3), wide("team1", 3)), pods(1_000)));
 
         assertThat(plan.warnings()).extracting(ObjectWarnings.Warning::object).containsExactly(greedy);
@@ -187,10 +187,10 @@ class UntrustedPoliciesTest {
             }
             policies.add(greedy("team9", "greedy"));
             List<NetworkPod> pods = pods(100_000);
-            NftTableWriter store = new NftTableWriter(Nftables.HOST);
+            NftTableWriter store = new NftTableWriter(NftCommand.HOST);
             for (int gone = 0; gone < 2; gone++) {
-                PolicyRules.Plan plan =
-                        PolicyRules.of("here", PolicyMatrixTest.cluster(policies, pods.subList(gone, pods.size())));
+                PolicyRuleset.Plan plan =
+                        PolicyRuleset.of("here", PolicyMatrixTest.cluster(policies, pods.subList(gone, pods.size())));
                 assertThat(plan.warnings())
                         .extracting(warning -> warning.object().getMetadata().getName())
                         .contains("greedy")

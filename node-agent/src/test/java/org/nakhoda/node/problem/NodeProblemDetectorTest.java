@@ -44,7 +44,7 @@ class NodeProblemDetectorTest {
         NodeProblemDetector sixth = start();
 
         assertThat(holding(sixth)).containsExactly("FrequentKubeletRestart");
-        now = now.plus(RestartHistory.WITHIN);
+        now = now.plus(ProcessRestartHistory.WITHIN);
         assertThat(holding(sixth)).isEmpty();
     }
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.nakhoda.config.settings.FreePorts;
-import org.nakhoda.node.budget.AnonymousConnections;
+import org.nakhoda.node.budget.UnauthenticatedConnectionLimit;
 
 class ProxyHealthzTest {
     private static final Node PLAIN =
@@ -84,7 +84,7 @@ class ProxyHealthzTest {
     void idle_connections_are_bounded_and_do_not_keep_balancers_out() throws Exception {
         List<Socket> idle = new ArrayList<>();
         try {
-            for (int i = 0; i <= AnonymousConnections.MAX; i++) {
+            for (int i = 0; i <= UnauthenticatedConnectionLimit.MAX; i++) {
                 idle.add(new Socket("127.0.0.1", port));
             }
 

@@ -51,12 +51,12 @@ class ProxyRulesetTest {
         Random random = new Random(20261101);
         ProxyNodeConfig site = family == Family.IPV4 ? ProxyNodeFixtures.IPV4 : ProxyNodeFixtures.IPV6;
         ProxyRuleset changing = new ProxyRuleset(family);
-        changing.change(Map.of("node", BaseRules.of(site)));
+        changing.change(Map.of("node", ProxyBaseRules.of(site)));
         load(stepwise, changing.anew());
-        Map<String, OwnerRules> present = new HashMap<>(Map.of("node", BaseRules.of(site)));
+        Map<String, NftRulesOfOwner> present = new HashMap<>(Map.of("node", ProxyBaseRules.of(site)));
 
         for (int step = 0; step < 25; step++) {
-            Map<String, OwnerRules> changes = someServices(random, site);
+            Map<String, NftRulesOfOwner> changes = someServices(random, site);
             present.putAll(changes);
             load(stepwise, changing.change(changes));
             load(stepwise, changing.deletion());
@@ -72,29 +72,29 @@ class ProxyRulesetTest {
 
     @Test
     void a_table_that_an_earlier_agent_left_is_taken_over_and_its_clients_stay_known() throws IOException {
-        OwnerRules sticky = rules(
+        NftRulesOfOwner sticky = rules(
                 1,
                 Optional.of(Duration.ofMinutes(10)),
                 List.of(endpoint(ProxyNodeFixtures.IPV4, 1)),
                 ProxyNodeFixtures.IPV4);
-        OwnerRules old = rules(
+        NftRulesOfOwner old = rules(
                 2,
                 Optional.of(Duration.ofMinutes(10)),
                 List.of(endpoint(ProxyNodeFixtures.IPV4, 2)),
                 ProxyNodeFixtures.IPV4);
         ProxyRuleset earlier = new ProxyRuleset(Family.IPV4);
-        earlier.change(Map.of("node", BaseRules.of(ProxyNodeFixtures.IPV4), "sticky", sticky, "old", old));
+        earlier.change(Map.of("node", ProxyBaseRules.of(ProxyNodeFixtures.IPV4), "sticky", sticky, "old", old));
         load(stepwise, earlier.anew());
         String set = sticky.containers().firstKey();
         load(stepwise, "add element ip nakhoda " + set + " { 10.244.0.77 }\n");
 
         ProxyRuleset next = new ProxyRuleset(Family.IPV4);
-        next.change(Map.of("node", BaseRules.of(ProxyNodeFixtures.IPV4), "sticky", sticky));
+        next.change(Map.of("node", ProxyBaseRules.of(ProxyNodeFixtures.IPV4), "sticky", sticky));
         load(stepwise, next.whole(ProxyRuleset.KernelState.of(list(stepwise, Family.IPV4))));
         load(stepwise, next.deletion());
 
         ProxyRuleset made = new ProxyRuleset(Family.IPV4);
-        made.change(Map.of("node", BaseRules.of(ProxyNodeFixtures.IPV4), "sticky", sticky));
+        made.change(Map.of("node", ProxyBaseRules.of(ProxyNodeFixtures.IPV4), "sticky", sticky));
         load(atOnce, made.anew());
         assertThat(list(stepwise, Family.IPV4)).contains("10.244.0.77");
         load(stepwise, "flush set ip nakhoda " + set + "\n");
@@ -104,7 +104,7 @@ class ProxyRulesetTest {
     @Test
     void a_change_of_one_service_says_nothing_of_the_others() {
         ProxyRuleset ruleset = new ProxyRuleset(Family.IPV4);
-        Map<String, OwnerRules> services = new HashMap<>();
+        Map<String, NftRulesOfOwner> services = new HashMap<>();
         IntStream.range(0, 200)
                 .forEach(i -> services.put(
                         "service " + i,
@@ -132,23 +132,23 @@ class ProxyRulesetTest {
     @Test
     void an_address_that_two_services_want_passes_on_when_the_first_lets_go() {
         ProxyRuleset ruleset = new ProxyRuleset(Family.IPV4);
-        OwnerRules first = new OwnerRules.Builder()
+        NftRulesOfOwner first = new NftRulesOfOwner.Builder()
                 .element("services", "192.0.2.1 . tcp . 80", "goto first")
                 .build();
-        OwnerRules second = new OwnerRules.Builder()
+        NftRulesOfOwner second = new NftRulesOfOwner.Builder()
                 .element("services", "192.0.2.1 . tcp . 80", "goto second")
                 .build();
 
         assertThat(ruleset.change(Map.of("b", second))).contains("goto second");
         assertThat(ruleset.change(Map.of("a", first))).contains("delete element", "goto first");
-        assertThat(ruleset.change(Map.of("a", OwnerRules.NONE))).contains("delete element", "goto second");
-        assertThat(ruleset.change(Map.of("b", OwnerRules.NONE)))
+        assertThat(ruleset.change(Map.of("a", NftRulesOfOwner.NONE))).contains("delete element", "goto second");
+        assertThat(ruleset.change(Map.of("b", NftRulesOfOwner.NONE)))
                 .contains("delete element")
                 .doesNotContain("add element");
     }
 
-    private static Map<String, OwnerRules> someServices(Random random, ProxyNodeConfig site) {
-        Map<String, OwnerRules> changes = new HashMap<>();
+    private static Map<String, NftRulesOfOwner> someServices(Random random, ProxyNodeConfig site) {
+        Map<String, NftRulesOfOwner> changes = new HashMap<>();
         for (int i = 0; i < 8; i++) {
             List<Endpoint> endpoints = IntStream.range(1, 6)
                     .filter(n -> random.nextBoolean())
@@ -157,7 +157,7 @@ class ProxyRulesetTest {
             Optional<Duration> affinity =
                     random.nextInt(3) == 0 ? Optional.of(Duration.ofMinutes(10)) : Optional.empty();
             switch (random.nextInt(4)) {
-                case 0 -> changes.put("service " + i, OwnerRules.NONE);
+                case 0 -> changes.put("service " + i, NftRulesOfOwner.NONE);
                 case 1 -> {
                     // stays as it is
                 }
@@ -167,7 +167,7 @@ class ProxyRulesetTest {
         return changes;
     }
 
-    private static OwnerRules rules(
+    private static NftRulesOfOwner rules(
             int i, Optional<Duration> affinity, List<Endpoint> endpoints, ProxyNodeConfig site) {
         boolean four = site.family() == Family.IPV4;
         ServicePort port = new ServicePort(

@@ -41,10 +41,10 @@ class TrafficTest {
         assumeTrue("root".equals(System.getProperty("user.name")), "network namespaces need root");
         network = new TestNetwork();
         ruleset = new ProxyRuleset(Family.IPV4);
-        ruleset.change(Map.of("node", BaseRules.of(ProxyNodeFixtures.IPV4)));
+        ruleset.change(Map.of("node", ProxyBaseRules.of(ProxyNodeFixtures.IPV4)));
         network.load(ruleset.anew());
         ipv6 = new ProxyRuleset(Family.IPV6);
-        ipv6.change(Map.of("node", BaseRules.of(ProxyNodeFixtures.IPV6)));
+        ipv6.change(Map.of("node", ProxyBaseRules.of(ProxyNodeFixtures.IPV6)));
         network.load(ipv6.anew());
     }
 
@@ -80,13 +80,13 @@ class TrafficTest {
     @Test
     void node_ports_are_open_in_the_networks_alone_that_a_setting_names() throws IOException {
         serve(port("tcp", false, Optional.empty(), ONE));
-        change(Map.of("node", BaseRules.of(ProxyNodeFixtures.ipv4(true, "10.244.0.0/24", "10.0.0.0/8"))));
+        change(Map.of("node", ProxyBaseRules.of(ProxyNodeFixtures.ipv4(true, "10.244.0.0/24", "10.0.0.0/8"))));
         try {
             assertThat(network.ask(TestNetwork.TWO, "tcp", "10.244.0.1", 30080)).startsWith("one sees ");
             assertThat(network.ask(TestNetwork.CLIENT, "tcp", "192.0.2.10", 30080))
                     .isEqualTo("refused");
         } finally {
-            change(Map.of("node", BaseRules.of(ProxyNodeFixtures.IPV4)));
+            change(Map.of("node", ProxyBaseRules.of(ProxyNodeFixtures.IPV4)));
         }
     }
 
@@ -183,7 +183,7 @@ class TrafficTest {
             assertThat(network.ask(TestNetwork.ONE, "tcp", "10.96.0.10", 53)).isEqualTo("nothing");
             assertThat(network.ask(TestNetwork.ONE, "tcp", "192.0.2.1", 53)).isEqualTo("refused");
         } finally {
-            change(Map.of("pod thief", OwnerRules.NONE));
+            change(Map.of("pod thief", NftRulesOfOwner.NONE));
         }
     }
 
@@ -224,11 +224,11 @@ class TrafficTest {
     @Test
     void pods_go_out_by_the_nodes_address_unless_another_network_sees_to_that() throws IOException {
         assertThat(answeredTo(7)).isEqualTo("192.0.2.10");
-        change(Map.of("node", BaseRules.of(ProxyNodeFixtures.ipv4(false))));
+        change(Map.of("node", ProxyBaseRules.of(ProxyNodeFixtures.ipv4(false))));
         try {
             assertThat(answeredTo(9)).isEqualTo("10.244.0.2");
         } finally {
-            change(Map.of("node", BaseRules.of(ProxyNodeFixtures.IPV4)));
+            change(Map.of("node", ProxyBaseRules.of(ProxyNodeFixtures.IPV4)));
         }
     }
 
@@ -330,7 +330,7 @@ class TrafficTest {
         change(Map.of("service", ServiceRules.of(List.of(ports), ProxyNodeFixtures.IPV4)));
     }
 
-    private static void change(Map<String, OwnerRules> changes) throws IOException {
+    private static void change(Map<String, NftRulesOfOwner> changes) throws IOException {
         network.load(ruleset.change(new HashMap<>(changes)));
     }
 

@@ -34,7 +34,7 @@ import org.nakhoda.api.net.IpRange.Family;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.node.budget.SmallHeap;
 import org.nakhoda.node.firewall.HostileText;
-import org.nakhoda.node.firewall.Nftables;
+import org.nakhoda.node.firewall.NftCommand;
 import org.nakhoda.node.firewall.SavedNftTable;
 import org.nakhoda.node.firewall.TestNamespace;
 
@@ -46,13 +46,13 @@ class UntrustedServicesTest {
         Random random = new Random(20261226);
         HostileText text = new HostileText(random);
         ProxyNodeConfig site = family == Family.IPV4 ? ProxyNodeFixtures.IPV4 : ProxyNodeFixtures.IPV6;
-        ServiceTable table = new ServiceTable(family, "here", node -> false, ProxyNodeFixtures.RESERVED);
+        ServicePortTable table = new ServicePortTable(family, "here", node -> false, ProxyNodeFixtures.RESERVED);
         ProxyRuleset ruleset = new ProxyRuleset(family);
-        ruleset.change(Map.of("node", BaseRules.of(site)));
+        ruleset.change(Map.of("node", ProxyBaseRules.of(site)));
         try (TestNamespace namespace = new TestNamespace()) {
             namespace.nft().load(ruleset.anew());
             for (int round = 0; round < 15; round++) {
-                Map<String, OwnerRules> changes = new HashMap<>();
+                Map<String, NftRulesOfOwner> changes = new HashMap<>();
                 for (int i = 0; i < 20; i++) {
                     Service service = randomService("s" + i, text, random);
                     changes.put(
@@ -187,7 +187,7 @@ class UntrustedServicesTest {
     void the_saved_table_has_all_rules_and_gives_a_contested_address_to_the_same_service(@TempDir Path directory)
             throws IOException {
         try (TestNamespace namespace = new TestNamespace()) {
-            Nftables nft = namespace.nft();
+            NftCommand nft = namespace.nft();
             IpFamilyProxier rules = rules(nft);
             for (String name : List.of("first", "second")) {
                 Service service = service("shop", name, 1);
@@ -208,7 +208,7 @@ class UntrustedServicesTest {
 
     @Test
     void a_service_beyond_its_namespaces_share_costs_only_itself() {
-        IpFamilyProxier rules = rules(Nftables.HOST);
+        IpFamilyProxier rules = rules(NftCommand.HOST);
 
         assertThat(set(rules, service("greedy", "huge", 5_000), slices(5_000, 1_000))
                         .problems())
@@ -221,7 +221,7 @@ class UntrustedServicesTest {
 
     @Test
     void the_number_of_maps_and_affinity_sets_is_bounded_because_loading_them_takes_quadratic_time() {
-        IpFamilyProxier rules = rules(Nftables.HOST);
+        IpFamilyProxier rules = rules(NftCommand.HOST);
         List<ServicePort> small =
                 set(rules, service("shop", "web", 1), slices(1, 16)).ports();
 
@@ -268,7 +268,7 @@ class UntrustedServicesTest {
     /** A Service of 50,000 endpoints and 5 ports, 3,000 small ones, and tenants who take all that is left. */
     static final class Large {
         public static void main(String[] arguments) throws IOException {
-            IpFamilyProxier rules = rules(Nftables.HOST);
+            IpFamilyProxier rules = rules(NftCommand.HOST);
             assertThat(set(rules, service("large", "web", 5), slices(5, 50_000)).problems())
                     .isEmpty();
             for (int i = 0; i < 3_000; i++) {
@@ -285,13 +285,13 @@ class UntrustedServicesTest {
         }
     }
 
-    private static IpFamilyProxier rules(Nftables nft) {
+    private static IpFamilyProxier rules(NftCommand nft) {
         IpFamilyProxier rules = new IpFamilyProxier(Family.IPV4, node -> false, IpFamilyProxier.BUDGET_BYTES, nft);
         rules.at(ProxyNodeFixtures.IPV4);
         return rules;
     }
 
-    private static ServiceTable.Parsed set(IpFamilyProxier rules, Service service, List<EndpointSlice> slices) {
+    private static ServicePortTable.Parsed set(IpFamilyProxier rules, Service service, List<EndpointSlice> slices) {
         return rules.set(ObjectName.of(service), Optional.of(service), slices, ProxyNodeFixtures.RESERVED);
     }
 

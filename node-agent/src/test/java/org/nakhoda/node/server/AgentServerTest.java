@@ -57,16 +57,16 @@ import org.nakhoda.api.revocation.IssuedCertificate;
 import org.nakhoda.api.revocation.Revocation;
 import org.nakhoda.api.x509.Pem;
 import org.nakhoda.node.activity.OperationMetrics;
-import org.nakhoda.node.budget.AnonymousConnections;
+import org.nakhoda.node.budget.UnauthenticatedConnectionLimit;
 import org.nakhoda.node.cgroup.CgroupStatsReader;
 import org.nakhoda.node.cgroup.PodCgroups;
 import org.nakhoda.node.cri.CriClient;
 import org.nakhoda.node.probe.ProbeCounters;
-import org.nakhoda.node.runtime.RuntimeReader;
+import org.nakhoda.node.runtime.PodRuntimeStateReader;
 import org.nakhoda.node.stats.AgentMetrics;
 import org.nakhoda.node.stats.StatsEndpoints;
 import org.nakhoda.node.volume.CsiMountedVolumes;
-import org.nakhoda.node.volume.PodFiles;
+import org.nakhoda.node.volume.PodDirectoryLayout;
 
 /** Asks the agent's real server, which has no pods and no runtime, as a client without a certificate. */
 class AgentServerTest {
@@ -102,7 +102,7 @@ class AgentServerTest {
     private final ExecutorService executor = Executors.newCachedThreadPool();
 
     private final Map<String, Revocation> revocations = new ConcurrentHashMap<>();
-    private final CertificateAccess certificates = new CertificateAccess(new Revocation.Lookup() {
+    private final RevokedCertificateGuard certificates = new RevokedCertificateGuard(new Revocation.Lookup() {
         @Override
         public Optional<Revocation> revocation(String name) {
             return Optional.ofNullable(revocations.get(name));
@@ -134,14 +134,14 @@ class AgentServerTest {
                         cri,
                         CgroupStatsReader.at(folder),
                         new PodCgroups(folder, "", false),
-                        PodFiles.under(folder),
+                        PodDirectoryLayout.under(folder),
                         List::of,
                         new ProbeCounters(),
                         CsiMountedVolumes.NONE,
                         new AgentMetrics(new OperationMetrics(), Map::of)),
                 "worker-1",
                 clock);
-        RuntimeReader reader = new RuntimeReader(cri);
+        PodRuntimeStateReader reader = new PodRuntimeStateReader(cri);
         Path file = certificate.certificate().toPath();
         caKeys = KeyPairGenerator.getInstance("EC").generateKeyPair();
         Path ca = Files.writeString(
@@ -151,7 +151,7 @@ class AgentServerTest {
                 new AgentServer.Identity(file, certificate.privateKey().toPath(), ca),
                 new TokenAuthorizer(REVIEWS, clock),
                 certificates,
-                new ReadOnlyEndpoints(
+                new NodeAndPodInfoEndpoints(
                         NO_PODS,
                         new ContainerLogsEndpoint(NO_PODS, null, reader, cri, clock),
                         figures,
@@ -309,7 +309,7 @@ class AgentServerTest {
         List<Socket> sockets = new ArrayList<>();
         try (SSLSocket oldest = (SSLSocket) tls().getSocketFactory().createSocket("localhost", port)) {
             oldest.startHandshake();
-            for (int i = 0; i < AnonymousConnections.MAX; i++) {
+            for (int i = 0; i < UnauthenticatedConnectionLimit.MAX; i++) {
                 sockets.add(new Socket("localhost", port));
             }
 
@@ -325,8 +325,8 @@ class AgentServerTest {
     @Test
     void aClientThatPipelinesGetsOneThreadAndIsDisconnected() {
         List<Runnable> threads = new ArrayList<>();
-        EmbeddedChannel channel = new EmbeddedChannel(new RequestHandler(
-                new AnonymousConnections(), new StreamLimits(), null, null, null, null, threads::add));
+        EmbeddedChannel channel = new EmbeddedChannel(new AgentRequestDispatcher(
+                new UnauthenticatedConnectionLimit(), new StreamLimits(), null, null, null, null, threads::add));
 
         for (int i = 0; i < 100 && channel.isOpen(); i++) {
             channel.writeInbound(new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, "/metrics"));

@@ -34,7 +34,7 @@ class SystemLogsEndpointTest {
 
     private String get(String uri) throws HttpErrorException, IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        logs.answer(AgentRoute.parse(uri), new LogStream.Sink() {
+        logs.answer(ParsedAgentPath.parse(uri), new LogStream.Sink() {
             @Override
             public void accept(byte[] bytes) {
                 out.writeBytes(bytes);

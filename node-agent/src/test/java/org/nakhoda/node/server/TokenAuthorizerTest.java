@@ -40,7 +40,7 @@ class TokenAuthorizerTest {
     private final TokenAuthorizer access = new TokenAuthorizer(cluster, () -> now);
 
     private void check(String authorization, String path) throws HttpErrorException {
-        access.check(authorization, AgentRoute.parse(path).endpoint());
+        access.check(authorization, ParsedAgentPath.parse(path).endpoint());
     }
 
     private void refused(HttpResponseStatus status, String authorization, String path) {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.host.process.HostCommand;
 import org.nakhoda.node.spec.PodFixtures;
 import org.nakhoda.node.volume.DirectoryTrees;
-import org.nakhoda.node.volume.PodFiles;
+import org.nakhoda.node.volume.PodDirectoryLayout;
 
 class DiskUsageTest {
     private static final long MIB = 1 << 20;
@@ -39,7 +39,7 @@ class DiskUsageTest {
 
     @Test
     void theHostsFileAndTerminationMessagesCountAsThePodsStorage() throws IOException {
-        PodFiles files = PodFiles.under(directory);
+        PodDirectoryLayout files = PodDirectoryLayout.under(directory);
         Files.write(
                 Files.createDirectories(files.terminationMessages("uid-1", "web"))
                         .resolve("message"),

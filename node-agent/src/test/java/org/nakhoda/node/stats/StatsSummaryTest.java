@@ -31,7 +31,7 @@ class StatsSummaryTest {
     private Path folder;
 
     private RecordedNode node;
-    private final CpuRates rates = new CpuRates();
+    private final CpuUsageRateTracker rates = new CpuUsageRateTracker();
 
     @BeforeEach
     void record() throws IOException {

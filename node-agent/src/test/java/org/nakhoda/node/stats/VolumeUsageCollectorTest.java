@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.node.spec.PodFixtures;
 import org.nakhoda.node.volume.CsiMountedVolumes;
-import org.nakhoda.node.volume.PodFiles;
+import org.nakhoda.node.volume.PodDirectoryLayout;
 
 class VolumeUsageCollectorTest {
     @TempDir
@@ -45,7 +45,7 @@ class VolumeUsageCollectorTest {
 
     @Test
     void aPodsOwnVolumesAreCountedAndItsClaimsToldByTheirDisk() throws IOException {
-        PodFiles files = PodFiles.under(folder);
+        PodDirectoryLayout files = PodDirectoryLayout.under(folder);
         Files.createDirectories(files.volume("uid-1", "cache").resolve("deep"));
         Files.write(files.volume("uid-1", "cache").resolve("deep/file"), new byte[70_000]);
         Files.createDirectories(files.persistent("claim"));
@@ -68,7 +68,7 @@ class VolumeUsageCollectorTest {
 
     @Test
     void aClaimIsToldOnceHoweverManyPodsShareIt() throws IOException {
-        PodFiles files = PodFiles.under(folder);
+        PodDirectoryLayout files = PodDirectoryLayout.under(folder);
         Files.createDirectories(files.persistent("claim"));
         for (String uid : List.of("uid-1", "uid-2")) {
             Files.createDirectories(files.pod(uid).resolve("claimed"));

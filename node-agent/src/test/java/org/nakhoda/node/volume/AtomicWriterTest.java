@@ -11,14 +11,14 @@ import java.util.Arrays;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.nakhoda.node.budget.HeapBudget;
+import org.nakhoda.node.budget.PodWorkerHeapBudget;
 
 class AtomicWriterTest {
     @TempDir
     private Path volume;
 
     private static VolumePayload payload(String... pathsAndTexts) throws VolumeException {
-        VolumePayload payload = new VolumePayload(new HeapBudget(Integer.MAX_VALUE).lease());
+        VolumePayload payload = new VolumePayload(new PodWorkerHeapBudget(Integer.MAX_VALUE).lease());
         for (int i = 0; i < pathsAndTexts.length; i += 2) {
             byte[] bytes = pathsAndTexts[i + 1].getBytes(StandardCharsets.UTF_8);
             payload.add(pathsAndTexts[i], new VolumePayload.Content(bytes, 0640, null));
@@ -98,7 +98,7 @@ class AtomicWriterTest {
 
     @Test
     void oneObjectCannotBeProjectedWithoutLimit() {
-        VolumePayload payload = new VolumePayload(new HeapBudget(Integer.MAX_VALUE).lease());
+        VolumePayload payload = new VolumePayload(new PodWorkerHeapBudget(Integer.MAX_VALUE).lease());
         VolumePayload.Content mebibyte = new VolumePayload.Content(new byte[1 << 20], 0644, null);
 
         assertThatThrownBy(() -> {

@@ -155,7 +155,7 @@ class FsGroupOwnershipTest {
                     .contains("fsGroup 4242 was not applied to 1 of the volume's files and directories."
                             + " The first is ./.snapshot: Read-only file system");
         } finally {
-            Mounts.removeAll(volume);
+            AgentMounts.removeAll(volume);
         }
 
         assertThat(state(volume.resolve("folder"))).isEqualTo("3770 4242, 660 4242");

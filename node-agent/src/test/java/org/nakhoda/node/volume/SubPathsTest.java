@@ -68,10 +68,10 @@ class SubPathsTest {
 
     @Test
     void what_is_mounted_inside_is_seen_and_stays() throws Exception {
-        Mounts.ensureMemory(volume, 0);
+        AgentMounts.ensureMemory(volume, 0);
         try {
             HostCommand.run("mount", "--make-shared", volume.toString());
-            Mounts.ensureMemory(volume.resolve("a/disk"), 0);
+            AgentMounts.ensureMemory(volume.resolve("a/disk"), 0);
             Files.writeString(volume.resolve("a/disk/file"), "kept");
 
             assertThat(SubPaths.pin(volume, SubPaths.resolve(volume, "a"), pins).resolve("disk/file"))
@@ -80,7 +80,7 @@ class SubPathsTest {
 
             assertThat(volume.resolve("a/disk/file")).hasContent("kept");
         } finally {
-            Mounts.removeAll(volume);
+            AgentMounts.removeAll(volume);
         }
     }
 }

@@ -12,7 +12,7 @@ public final class AdmissionContext {
     private final ObjectKind body;
     private final Supplier<ObjectNode> options;
     private final AuditTrail audit;
-    private final Reinvocation reinvocation = new Reinvocation();
+    private final ReinvocationTracker reinvocation = new ReinvocationTracker();
     private Map<String, String> annotations = Map.of();
 
     public AdmissionContext() {
@@ -45,7 +45,7 @@ public final class AdmissionContext {
         return options.get();
     }
 
-    public Reinvocation reinvocation() {
+    public ReinvocationTracker reinvocation() {
         return reinvocation;
     }
 

@@ -21,11 +21,12 @@ public final class PriorityAdmission implements AdmissionPlugin {
     private static final List<String> SYSTEM_CLASSES = List.of("system-cluster-critical", "system-node-critical");
 
     private final ClusterStore store;
-    private final CachedStoreView<Optional<JsonNode>> globalDefault;
+    private final StoreDerivedCache<Optional<JsonNode>> globalDefault;
 
     public PriorityAdmission(ClusterStore store) {
         this.store = store;
-        this.globalDefault = new CachedStoreView<>(store, List.of(PRIORITY_CLASSES), all -> lowestDefault(all.get(0)));
+        this.globalDefault =
+                new StoreDerivedCache<>(store, List.of(PRIORITY_CLASSES), all -> lowestDefault(all.get(0)));
     }
 
     @Override

@@ -8,8 +8,8 @@ import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.security.authn.UserInfo;
 import org.nakhoda.apiserver.security.authz.Authorizer;
 import org.nakhoda.apiserver.security.authz.Authorizer.Attributes;
+import org.nakhoda.apiserver.security.authz.CompiledRbacPolicy;
 import org.nakhoda.apiserver.security.authz.RbacAuthorizer;
-import org.nakhoda.apiserver.security.authz.RbacPolicy;
 import org.nakhoda.apiserver.security.authz.RbacRule;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -36,7 +36,7 @@ public final class RbacEscalationCheck implements AdmissionPlugin {
     @Override
     public boolean handles(AdmissionRequest request) {
         return (request.operation() == Operation.CREATE || request.operation() == Operation.UPDATE)
-                && request.type().group().equals(RbacPolicy.GROUP)
+                && request.type().group().equals(CompiledRbacPolicy.GROUP)
                 && request.subresource().isEmpty();
     }
 
@@ -47,7 +47,7 @@ public final class RbacEscalationCheck implements AdmissionPlugin {
         if (request.user().groups().contains(UserInfo.GROUP_MASTERS) || changesOnlyGarbageCollection(request)) {
             return;
         }
-        if (resource.equals(RbacPolicy.ROLES) || resource.equals(RbacPolicy.CLUSTER_ROLES)) {
+        if (resource.equals(CompiledRbacPolicy.ROLES) || resource.equals(CompiledRbacPolicy.CLUSTER_ROLES)) {
             checkRole(request, resource, object);
         } else {
             checkBinding(request, resource, object);
@@ -93,7 +93,8 @@ public final class RbacEscalationCheck implements AdmissionPlugin {
         List<RbacRule> granted = rbac.policy()
                 .role(binding.path("roleRef"), request.namespace())
                 .orElseThrow(() -> ApiException.notFound(
-                        kind.equals("ClusterRole") ? RbacPolicy.CLUSTER_ROLES : RbacPolicy.ROLES, role));
+                        kind.equals("ClusterRole") ? CompiledRbacPolicy.CLUSTER_ROLES : CompiledRbacPolicy.ROLES,
+                        role));
         requireHeld(request, resource, granted);
     }
 
@@ -102,7 +103,7 @@ public final class RbacEscalationCheck implements AdmissionPlugin {
                 .authorize(new Attributes(
                         request.user(),
                         verb,
-                        RbacPolicy.GROUP,
+                        CompiledRbacPolicy.GROUP,
                         "v1",
                         resource,
                         "",

@@ -88,13 +88,13 @@ public final class ServiceAccountAdmission implements AdmissionPlugin {
         JsonNode spec = pod.path("spec");
         String refusal;
         if (request.operation() == Operation.UPDATE) {
-            refusal = MountableSecrets.enforcedFor(account(request, serviceAccount(spec)))
+            refusal = MountableSecretsCheck.enforcedFor(account(request, serviceAccount(spec)))
                     .map(secrets -> secrets.refusalOfEphemeral(spec))
                     .orElse(null);
         } else if (mirror(pod)) {
             refusal = ofMirror(pod);
         } else {
-            refusal = MountableSecrets.enforcedFor(account(request, serviceAccount(spec)))
+            refusal = MountableSecretsCheck.enforcedFor(account(request, serviceAccount(spec)))
                     .map(secrets -> secrets.refusal(spec))
                     .orElse(null);
         }

@@ -1,10 +1,10 @@
 package org.nakhoda.apiserver.bootstrap;
 
-import static org.nakhoda.apiserver.bootstrap.RoleDeclaration.READ;
-import static org.nakhoda.apiserver.bootstrap.RoleDeclaration.binding;
-import static org.nakhoda.apiserver.bootstrap.RoleDeclaration.clusterBinding;
-import static org.nakhoda.apiserver.bootstrap.RoleDeclaration.clusterRole;
-import static org.nakhoda.apiserver.bootstrap.RoleDeclaration.role;
+import static org.nakhoda.apiserver.bootstrap.DefaultRoleBuilder.READ;
+import static org.nakhoda.apiserver.bootstrap.DefaultRoleBuilder.binding;
+import static org.nakhoda.apiserver.bootstrap.DefaultRoleBuilder.clusterBinding;
+import static org.nakhoda.apiserver.bootstrap.DefaultRoleBuilder.clusterRole;
+import static org.nakhoda.apiserver.bootstrap.DefaultRoleBuilder.role;
 
 import java.util.List;
 import org.nakhoda.api.masters.MasterKind;

@@ -1,8 +1,8 @@
 package org.nakhoda.apiserver.bootstrap;
 
-import static org.nakhoda.apiserver.bootstrap.RoleDeclaration.READ;
-import static org.nakhoda.apiserver.bootstrap.RoleDeclaration.clusterBinding;
-import static org.nakhoda.apiserver.bootstrap.RoleDeclaration.clusterRole;
+import static org.nakhoda.apiserver.bootstrap.DefaultRoleBuilder.READ;
+import static org.nakhoda.apiserver.bootstrap.DefaultRoleBuilder.clusterBinding;
+import static org.nakhoda.apiserver.bootstrap.DefaultRoleBuilder.clusterRole;
 
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
@@ -28,18 +28,18 @@ final class ControllerRoles {
 
     static List<ObjectNode> bindings() {
         return declarations().stream()
-                .map(RoleDeclaration::build)
+                .map(DefaultRoleBuilder::build)
                 .map(role -> role.path("metadata").path("name").asString())
                 .map(name ->
                         clusterBinding(name, name, "ServiceAccount:kube-system/" + name.substring(PREFIX.length())))
                 .toList();
     }
 
-    private static RoleDeclaration of(String controller) {
+    private static DefaultRoleBuilder of(String controller) {
         return clusterRole(PREFIX + controller);
     }
 
-    private static List<RoleDeclaration> declarations() {
+    private static List<DefaultRoleBuilder> declarations() {
         return List.of(
                 of("deployment-controller")
                         .allow("apps", "deployments", "get list patch update watch")

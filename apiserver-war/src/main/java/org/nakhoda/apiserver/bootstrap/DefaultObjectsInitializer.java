@@ -18,7 +18,7 @@ import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.security.authn.Authenticator.Credentials;
 import org.nakhoda.apiserver.security.authn.UserInfo;
-import org.nakhoda.apiserver.security.authz.RbacPolicy;
+import org.nakhoda.apiserver.security.authz.CompiledRbacPolicy;
 import org.nakhoda.apiserver.security.authz.RbacRule;
 import org.nakhoda.config.settings.Settings;
 import org.nakhoda.db.store.ClusterStore;
@@ -143,17 +143,17 @@ public final class DefaultObjectsInitializer {
         if (current.isEmpty()) {
             return send("POST", type, namespace, "", wanted, faults);
         }
-        Optional<ObjectNode> next = DefaultObjectReconciler.completed(current.get(), wanted);
+        Optional<ObjectNode> next = DefaultObjectRepairPlan.completed(current.get(), wanted);
         return next.isPresent() && send("PUT", type, namespace, name, next.get(), faults);
     }
 
     /** Writes what aggregated roles grant into them, for people to read; the authorizer computes it by itself. */
     private int writeAggregatedRules(List<ObjectNode> objects, List<String> faults) {
         Map<ResourceKey, tools.jackson.databind.JsonNode> roles = new java.util.HashMap<>();
-        store.list(RbacPolicy.CLUSTER_ROLES, "")
+        store.list(CompiledRbacPolicy.CLUSTER_ROLES, "")
                 .objects()
                 .forEach(object -> roles.put(object.key(), Json.parse(object.json())));
-        RbacPolicy policy = new RbacPolicy(roles);
+        CompiledRbacPolicy policy = new CompiledRbacPolicy(roles);
         int written = 0;
         for (ObjectNode declared : objects) {
             if (!declared.path("aggregationRule").isObject()) {
@@ -161,7 +161,7 @@ public final class DefaultObjectsInitializer {
             }
             String name = declared.path("metadata").path("name").asString("");
             ObjectNode reference = Json.object().put("kind", "ClusterRole").put("name", name);
-            ObjectNode role = (ObjectNode) roles.get(new ResourceKey(RbacPolicy.CLUSTER_ROLES, "", name));
+            ObjectNode role = (ObjectNode) roles.get(new ResourceKey(CompiledRbacPolicy.CLUSTER_ROLES, "", name));
             if (role != null) {
                 var rules = Json.array();
                 policy.role(reference, "").orElseThrow().stream()

@@ -15,7 +15,7 @@ final class DefaultRoles {
 
     static List<ObjectNode> all() {
         List<ObjectNode> objects = new ArrayList<>();
-        RoleDeclaration role = null;
+        DefaultRoleBuilder role = null;
         for (String line : read().lines().toList()) {
             if (line.startsWith("  ")) {
                 rule(role, line.strip().split(" \\| "));
@@ -40,11 +40,11 @@ final class DefaultRoles {
         }
     }
 
-    private static RoleDeclaration role(String... words) {
+    private static DefaultRoleBuilder role(String... words) {
         int slash = words[1].indexOf('/');
-        RoleDeclaration role = slash < 0
-                ? RoleDeclaration.clusterRole(words[1])
-                : RoleDeclaration.role(words[1].substring(0, slash), words[1].substring(slash + 1));
+        DefaultRoleBuilder role = slash < 0
+                ? DefaultRoleBuilder.clusterRole(words[1])
+                : DefaultRoleBuilder.role(words[1].substring(0, slash), words[1].substring(slash + 1));
         for (String more : List.of(words).subList(2, words.length)) {
             String name = more.substring(more.indexOf(':') + 1);
             if (more.startsWith("part:")) {
@@ -56,7 +56,7 @@ final class DefaultRoles {
         return role;
     }
 
-    private static void rule(RoleDeclaration role, String... parts) {
+    private static void rule(DefaultRoleBuilder role, String... parts) {
         switch (parts.length) {
             case 2 -> role.allowPaths(parts[0], parts[1]);
             case 3 -> role.allow(parts[0], parts[1], parts[2]);
@@ -68,8 +68,8 @@ final class DefaultRoles {
         String[] subjects = Arrays.copyOfRange(words, 3, words.length);
         int slash = words[1].indexOf('/');
         return slash < 0
-                ? RoleDeclaration.clusterBinding(words[1], words[2], subjects)
-                : RoleDeclaration.binding(
+                ? DefaultRoleBuilder.clusterBinding(words[1], words[2], subjects)
+                : DefaultRoleBuilder.binding(
                         words[1].substring(0, slash), words[1].substring(slash + 1), words[2], subjects);
     }
 }

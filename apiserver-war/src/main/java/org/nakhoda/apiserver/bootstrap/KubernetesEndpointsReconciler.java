@@ -140,7 +140,7 @@ public final class KubernetesEndpointsReconciler implements AutoCloseable {
         Optional<StoredObject> before = store.get(new ResourceKey(resource, NAMESPACE, name(wanted)));
         Optional<ObjectNode> written = before.isEmpty()
                 ? Optional.of(wanted)
-                : DefaultObjectReconciler.completed(
+                : DefaultObjectRepairPlan.completed(
                         (ObjectNode) Json.parse(before.get().json()), wanted);
         written.ifPresent(object -> due.add(new Due(object, before, true)));
     }

@@ -16,7 +16,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** The endpoints below {@code /console/api/}. Their callers may not have logged in yet, so they bypass the API's filters and are audited here. */
 public final class ConsoleApiEndpoints {
-    private final Console.Server server;
+    private final ConsoleBackend.Server server;
     private final SessionManager sessions;
     private final LoginEndpoints logins;
     private final PortProxy ports;
@@ -24,7 +24,7 @@ public final class ConsoleApiEndpoints {
     private final OidcLogin provider;
 
     ConsoleApiEndpoints(
-            Console.Server server,
+            ConsoleBackend.Server server,
             SessionManager sessions,
             LoginEndpoints logins,
             OidcLogin provider,

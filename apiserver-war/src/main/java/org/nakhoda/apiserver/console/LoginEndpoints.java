@@ -23,13 +23,17 @@ final class LoginEndpoints {
     private static final int LARGEST_BODY = 32 * 1024;
 
     private final SessionManager sessions;
-    private final CredentialChecks proofs;
+    private final LoginCredentialChecks proofs;
     private final ConsoleCookie cookie;
     private final Duration lifetime;
     private final String version;
 
     LoginEndpoints(
-            SessionManager sessions, CredentialChecks proofs, ConsoleCookie cookie, Duration lifetime, String version) {
+            SessionManager sessions,
+            LoginCredentialChecks proofs,
+            ConsoleCookie cookie,
+            Duration lifetime,
+            String version) {
         this.sessions = sessions;
         this.proofs = proofs;
         this.cookie = cookie;

@@ -19,8 +19,8 @@ import org.nakhoda.apiserver.proxy.StreamingHttpProxy;
 import org.nakhoda.apiserver.request.ApiHandler;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
+import org.nakhoda.apiserver.request.CredentialBoundStreams;
 import org.nakhoda.apiserver.request.RequestUri;
-import org.nakhoda.apiserver.request.SessionStreamTracker;
 import org.nakhoda.apiserver.security.authn.Authenticator.Credentials;
 import org.nakhoda.apiserver.security.authn.UserInfo;
 import org.nakhoda.apiserver.security.authz.Authorizer;
@@ -52,7 +52,7 @@ final class PortProxy {
     private final SessionCipher seal;
     private final Authorizer authorizer;
     private final ApiHandler api;
-    private final SessionStreamTracker open;
+    private final CredentialBoundStreams open;
 
     /** @param target as the proxy names it: SCHEME:NAME:PORT or NAME:PORT */
     private record Port(String session, String namespace, String resource, String target) {
@@ -70,7 +70,7 @@ final class PortProxy {
             SessionCipher seal,
             Authorizer authorizer,
             ApiHandler api,
-            SessionStreamTracker open) {
+            CredentialBoundStreams open) {
         this.sessions = sessions;
         this.seal = seal;
         this.authorizer = authorizer;

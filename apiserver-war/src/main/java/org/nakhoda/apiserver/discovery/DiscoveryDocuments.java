@@ -59,7 +59,7 @@ final class DiscoveryDocuments {
     }
 
     private static void groupVersion(ObjectNode node, String group, String version) {
-        node.put("groupVersion", GroupVersions.name(group, version)).put("version", version);
+        node.put("groupVersion", KindsByGroupVersion.name(group, version)).put("version", version);
     }
 
     /** {@code /api/v1} and {@code /apis/GROUP/VERSION}. */
@@ -68,7 +68,7 @@ final class DiscoveryDocuments {
         if (!group.isEmpty()) {
             root.put("apiVersion", "v1");
         }
-        root.put("groupVersion", GroupVersions.name(group, version));
+        root.put("groupVersion", KindsByGroupVersion.name(group, version));
         ArrayNode list = root.putArray("resources");
         for (ResourceType type : types) {
             resource(list.addObject(), type, catalogue.storage(type.storageResource()));

@@ -106,7 +106,7 @@ public final class DiscoveryEndpoints {
             versions.forEach((version, served) -> {
                 if (served.remote() == null) {
                     documents.put(
-                            (group.isEmpty() ? "/api/" : "/apis/") + GroupVersions.name(group, version),
+                            (group.isEmpty() ? "/api/" : "/apis/") + KindsByGroupVersion.name(group, version),
                             CachedDocument.json(
                                     DiscoveryDocuments.resources(group, version, served.types(), catalogue)));
                 }
@@ -147,10 +147,11 @@ public final class DiscoveryEndpoints {
             throw ApiErrors.noSuchPath();
         }
         String path = request.pathText();
-        Form form = FORMS.get(DocumentNegotiation.choose(request, request.path().size() == 1 ? ALL_FORMS : FORMATS)
-                .orElseThrow(() -> ApiException.of(
-                        Reason.NOT_ACCEPTABLE,
-                        "only the following media types are accepted: " + String.join(", ", FORMATS))));
+        Form form = FORMS.get(
+                DocumentMediaTypeNegotiation.choose(request, request.path().size() == 1 ? ALL_FORMS : FORMATS)
+                        .orElseThrow(() -> ApiException.of(
+                                Reason.NOT_ACCEPTABLE,
+                                "only the following media types are accepted: " + String.join(", ", FORMATS))));
         Made known = made();
         CachedDocument document = known.documents().get(path + form.aggregated());
         if (document == null) {

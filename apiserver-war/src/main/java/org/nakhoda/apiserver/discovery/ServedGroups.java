@@ -33,7 +33,7 @@ final class ServedGroups {
     /** Group to version, both in order; what is registered with another server is not looked for here. */
     static Map<String, Map<String, Version>> of(List<ResourceType> types, List<RemoteGroupVersion> remotes) {
         Map<String, Map<String, Version>> found = new HashMap<>();
-        new GroupVersions(types)
+        new KindsByGroupVersion(types)
                 .groups()
                 .forEach((group, versions) ->
                         versions.forEach((name, resources) -> found.computeIfAbsent(group, g -> new HashMap<>())

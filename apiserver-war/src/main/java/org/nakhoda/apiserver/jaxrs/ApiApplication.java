@@ -35,8 +35,8 @@ import org.nakhoda.apiserver.jaxrs.resource.VersionResource;
 import org.nakhoda.apiserver.jaxrs.resource.ViewsResource;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.RequestInfo;
-import org.nakhoda.apiserver.routing.Endpoints;
 import org.nakhoda.apiserver.routing.FilterServices;
+import org.nakhoda.apiserver.routing.ResourceServices;
 
 /** The JAX-RS application. Its resources and providers are registered as instances, so nothing is scanned for or created per request. */
 final class ApiApplication extends ResourceConfig {
@@ -62,7 +62,7 @@ final class ApiApplication extends ResourceConfig {
     }
 
     /** @param currentRequest the request that the calling thread handles */
-    ApiApplication(Endpoints endpoints, FilterServices services, Supplier<RequestState> currentRequest) {
+    ApiApplication(ResourceServices endpoints, FilterServices services, Supplier<RequestState> currentRequest) {
         this();
         GroupVersionResource groupVersion = new GroupVersionResource(endpoints.discovery(), endpoints.registry());
         List<Object> resources = List.of(

@@ -11,8 +11,8 @@ import org.glassfish.jersey.server.ApplicationHandler;
 import org.glassfish.jersey.server.ContainerRequest;
 import org.glassfish.jersey.server.ContainerResponse;
 import org.glassfish.jersey.server.spi.ContainerResponseWriter;
+import org.nakhoda.apiserver.jaxrs.filter.CanonicalRoutingPath;
 import org.nakhoda.apiserver.jaxrs.filter.RequestState;
-import org.nakhoda.apiserver.jaxrs.filter.RoutedPath;
 import org.nakhoda.apiserver.request.ApiErrors;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
@@ -20,8 +20,8 @@ import org.nakhoda.apiserver.request.ApiRouter;
 import org.nakhoda.apiserver.request.ErrorResponses;
 import org.nakhoda.apiserver.request.ResourcePath;
 import org.nakhoda.apiserver.request.UriDecoder;
-import org.nakhoda.apiserver.routing.Endpoints;
 import org.nakhoda.apiserver.routing.FilterServices;
+import org.nakhoda.apiserver.routing.ResourceServices;
 import org.nakhoda.apiserver.security.authn.Authenticator.Credentials;
 
 /** Runs a request through Jersey on the calling thread. Reentrant: a handler may send requests of its own. */
@@ -32,7 +32,7 @@ final class JerseyRouter implements ApiRouter {
 
     private final ApplicationHandler jersey;
 
-    JerseyRouter(Endpoints endpoints, FilterServices services) {
+    JerseyRouter(ResourceServices endpoints, FilterServices services) {
         this.jersey = new ApplicationHandler(new ApiApplication(endpoints, services, this::currentRequest));
         // Jersey builds a sub-resource's model at its first use, and may then need the context class loader that it has
         // now
@@ -64,7 +64,7 @@ final class JerseyRouter implements ApiRouter {
     private RequestState route(ApiRequest request, RequestState.Mode mode) {
         ContainerRequest container = new ContainerRequest(
                 null,
-                RoutedPath.uri(request.path()),
+                CanonicalRoutingPath.uri(request.path()),
                 request.method(),
                 null,
                 new MapPropertiesDelegate(),

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.glassfish.jersey.server.ApplicationHandler;
 import org.nakhoda.apiserver.request.ApiRouter;
-import org.nakhoda.apiserver.routing.Endpoints;
 import org.nakhoda.apiserver.routing.FilterServices;
 import org.nakhoda.apiserver.routing.JaxRsRuntime;
+import org.nakhoda.apiserver.routing.ResourceServices;
 
 /**
  * Jersey without a servlet container. Must not be used on the thread that deploys the WAR: there the application server adds its tracing to
@@ -20,7 +20,7 @@ public final class JerseyRuntime implements JaxRsRuntime {
     }
 
     @Override
-    public ApiRouter deploy(Endpoints endpoints, FilterServices services) {
+    public ApiRouter deploy(ResourceServices endpoints, FilterServices services) {
         JerseyRouter router = new JerseyRouter(endpoints, services);
         routers.add(router);
         return router;

@@ -15,19 +15,22 @@ import org.nakhoda.apiserver.jaxrs.filter.RequestState;
 import org.nakhoda.apiserver.request.ApiErrors;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.ErrorResponses;
-import org.nakhoda.apiserver.routing.Endpoints;
 import org.nakhoda.apiserver.routing.FilterServices;
+import org.nakhoda.apiserver.routing.ResourceServices;
 import org.nakhoda.db.store.StoreException;
 
 /** Turns every exception, from routing, a filter or a resource, into a response with a Kubernetes {@code Status}. */
 final class StatusExceptionMapper implements ExceptionMapper<Throwable> {
     private final Supplier<RequestState> currentRequest;
     private final FilterChain filters;
-    private final Endpoints endpoints;
+    private final ResourceServices endpoints;
     private final FilterServices services;
 
     StatusExceptionMapper(
-            Supplier<RequestState> currentRequest, FilterChain filters, Endpoints endpoints, FilterServices services) {
+            Supplier<RequestState> currentRequest,
+            FilterChain filters,
+            ResourceServices endpoints,
+            FilterServices services) {
         this.currentRequest = currentRequest;
         this.filters = filters;
         this.endpoints = endpoints;

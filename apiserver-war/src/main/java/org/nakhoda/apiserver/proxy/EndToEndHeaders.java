@@ -36,7 +36,7 @@ public final class EndToEndHeaders {
     private EndToEndHeaders() {}
 
     /** The server does not see the caller's credentials; who calls is told by the API server, if at all, and not by the caller. */
-    static List<Header> ofRequest(ApiRequest request, ProxyRoute passage) {
+    static List<Header> ofRequest(ApiRequest request, ProxyDestination passage) {
         // a page whose addresses are to be moved has to be read
         boolean read = !passage.above().isEmpty()
                 && request.headers().getOrDefault("accept", "").contains("text/html");

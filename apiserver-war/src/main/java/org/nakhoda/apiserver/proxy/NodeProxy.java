@@ -25,7 +25,7 @@ final class NodeProxy {
     }
 
     /** @throws ApiException if there is no such node, or it may not be reached at that port */
-    ProxyRoute passage(ApiRequest request, String target, List<String> rest) {
+    ProxyDestination passage(ApiRequest request, String target, List<String> rest) {
         ProxyTargetName wanted = ProxyTargetName.parse(target);
         AgentAddress agent = locator.locate(wanted.name());
         boolean toAgent = wanted.port().isEmpty() || wanted.port().equals(Integer.toString(agent.port()));

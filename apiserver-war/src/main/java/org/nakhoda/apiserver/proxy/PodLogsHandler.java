@@ -34,7 +34,7 @@ public final class PodLogsHandler {
      */
     public ApiResponse answer(ApiRequest request, String namespace, String name) {
         validate(request, name);
-        PodTarget pod = PodTarget.find(store, namespace, name);
+        ResolvedPodTarget pod = ResolvedPodTarget.find(store, namespace, name);
         String container = pod.container(request.parameter("container").orElse(""));
         if (!pod.assigned()) {
             return new ApiResponse(200, Map.of(), new ApiResponse.Body.Whole(TEXT, new byte[0]));

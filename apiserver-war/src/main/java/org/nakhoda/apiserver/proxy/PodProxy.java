@@ -23,7 +23,7 @@ final class PodProxy {
     }
 
     /** @throws ApiException if there is no such pod, or it has no address or port */
-    ProxyRoute passage(ApiRequest request, String namespace, String target, List<String> rest) {
+    ProxyDestination passage(ApiRequest request, String namespace, String target, List<String> rest) {
         ProxyTargetName wanted = ProxyTargetName.parse(target);
         JsonNode pod = store.get(new ResourceKey(PODS, namespace, wanted.name()))
                 .map(object -> Json.parse(object.json()))

@@ -39,12 +39,12 @@ public final class PodStreamsHandler {
     /** @throws ApiException if there is no such pod or container, the request is no upgrade, or the agent cannot be reached */
     public ApiResponse answer(ApiRequest request, RequestInfo target) {
         StreamKind kind = StreamKind.of(target.subresource()).orElseThrow(ApiErrors::noSuchPath);
-        PodTarget pod = PodTarget.find(store, target.namespace(), target.name());
+        ResolvedPodTarget pod = ResolvedPodTarget.find(store, target.namespace(), target.name());
         requireUpgrade(request);
         pod.requireAssigned();
         String path = kind.agentPath(pod, request);
         AgentAddress agent = locator.locate(pod.node());
-        ProxyRoute passage = new ProxyRoute(
+        ProxyDestination passage = new ProxyDestination(
                 dialer.http(agent),
                 dialer.dialer(agent),
                 "https",

@@ -24,7 +24,7 @@ public final class ProxySubresourceHandler {
      * @param target of the subresource {@code proxy}
      * @throws org.nakhoda.api.status.ApiException if there is nothing that the request could be passed on to
      */
-    public ProxyRoute passage(ApiRequest request, RequestInfo target) {
+    public ProxyDestination passage(ApiRequest request, RequestInfo target) {
         return switch (target.resource()) {
             case "pods" -> pods.passage(request, target.namespace(), target.name(), target.rest());
             case "services" -> services.passage(request, target.namespace(), target.name(), target.rest());

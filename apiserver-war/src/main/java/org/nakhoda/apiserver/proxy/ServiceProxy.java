@@ -32,7 +32,7 @@ final class ServiceProxy {
     }
 
     /** @throws ApiException NOT_FOUND without such a service, SERVICE_UNAVAILABLE without an endpoint for the port */
-    ProxyRoute passage(ApiRequest request, String namespace, String target, List<String> rest) {
+    ProxyDestination passage(ApiRequest request, String namespace, String target, List<String> rest) {
         ProxyTargetName wanted = ProxyTargetName.parse(target);
         List<Endpoint> endpoints = services
                 .matching(

@@ -11,21 +11,21 @@ import org.nakhoda.apiserver.request.PercentEncoding;
 enum StreamKind {
     EXEC("exec") {
         @Override
-        String agentPath(PodTarget pod, ApiRequest request) {
+        String agentPath(ResolvedPodTarget pod, ApiRequest request) {
             pod.requireNotCompleted("exec into");
             return containerPath("exec", pod, request);
         }
     },
     ATTACH("attach") {
         @Override
-        String agentPath(PodTarget pod, ApiRequest request) {
+        String agentPath(ResolvedPodTarget pod, ApiRequest request) {
             pod.requireNotCompleted("attach to");
             return containerPath("attach", pod, request);
         }
     },
     PORT_FORWARD("portforward") {
         @Override
-        String agentPath(PodTarget pod, ApiRequest request) {
+        String agentPath(ResolvedPodTarget pod, ApiRequest request) {
             List<String> ports = request.query().getOrDefault("ports", List.of());
             List<String> parameters = new ArrayList<>();
             ports.forEach(list -> Arrays.stream(list.split(",", -1))
@@ -51,9 +51,9 @@ enum StreamKind {
     }
 
     /** Path and query of the agent's own page for this stream. */
-    abstract String agentPath(PodTarget pod, ApiRequest request);
+    abstract String agentPath(ResolvedPodTarget pod, ApiRequest request);
 
-    private static String containerPath(String page, PodTarget pod, ApiRequest request) {
+    private static String containerPath(String page, ResolvedPodTarget pod, ApiRequest request) {
         String container = pod.container(request.parameter("container").orElse(""));
         List<String> parameters = new ArrayList<>();
         request.query()

@@ -62,7 +62,7 @@ public final class StreamingHttpProxy {
      *
      * @param rest the segments after {@code proxy}
      */
-    ProxyRoute passage(ApiRequest request, String scheme, List<Endpoint> servers, List<String> rest) {
+    ProxyDestination passage(ApiRequest request, String scheme, List<Endpoint> servers, List<String> rest) {
         return passage(
                 request,
                 client,
@@ -72,7 +72,7 @@ public final class StreamingHttpProxy {
                 rest);
     }
 
-    static ProxyRoute passage(
+    static ProxyDestination passage(
             ApiRequest request,
             HttpClient client,
             RawConnectionDialer dialer,
@@ -82,7 +82,7 @@ public final class StreamingHttpProxy {
         List<String> before = request.path().subList(0, request.path().size() - rest.size());
         String above = request.header(ABOVE).orElseGet(() -> PercentEncoding.plainPath(before));
         RequestUri uri = RequestUri.of(request.uri()).after(before.size());
-        return new ProxyRoute(
+        return new ProxyDestination(
                 client,
                 dialer,
                 scheme,
@@ -97,7 +97,7 @@ public final class StreamingHttpProxy {
     /**
      * @throws ApiException SERVICE_UNAVAILABLE if no server can be reached
      */
-    public static ApiResponse pass(ApiRequest request, ProxyRoute passage) {
+    public static ApiResponse pass(ApiRequest request, ProxyDestination passage) {
         if (!UpgradeHeaders.asked(request).isEmpty() && !request.method().equals("HEAD")) {
             return UpgradeProxy.pass(request, passage, StreamingHttpProxy::unreachable);
         }
@@ -123,7 +123,7 @@ public final class StreamingHttpProxy {
         throw unreachable(fault);
     }
 
-    private static HttpRequest outgoing(ApiRequest request, ProxyRoute passage, Endpoint server) {
+    private static HttpRequest outgoing(ApiRequest request, ProxyDestination passage, Endpoint server) {
         try {
             HttpRequest.Builder outgoing = HttpRequest.newBuilder(
                             server.uri(passage.scheme(), PercentEncoding.repaired(passage.asked())))
@@ -147,7 +147,8 @@ public final class StreamingHttpProxy {
         return upload.length() > 0 ? HttpRequest.BodyPublishers.fromPublisher(pieces, upload.length()) : pieces;
     }
 
-    private static ApiResponse lasting(ApiRequest request, ProxyRoute passage, Endpoint server) throws IOException {
+    private static ApiResponse lasting(ApiRequest request, ProxyDestination passage, Endpoint server)
+            throws IOException {
         HttpResponse<Flow.Publisher<List<ByteBuffer>>> answer =
                 send(request, passage, server, HttpResponse.BodyHandlers.ofPublisher());
         AgentResponseStream page = new AgentResponseStream();
@@ -163,7 +164,7 @@ public final class StreamingHttpProxy {
         return new ApiResponse(answer.statusCode(), headers, new ApiResponse.Body.Frames(contentType(answer), source));
     }
 
-    private static ApiResponse brief(ApiRequest request, ProxyRoute passage, Endpoint server) throws IOException {
+    private static ApiResponse brief(ApiRequest request, ProxyDestination passage, Endpoint server) throws IOException {
         HttpResponse<InputStream> answer = send(request, passage, server, HttpResponse.BodyHandlers.ofInputStream());
         if (isForbiddenRedirect(answer, passage)) {
             answer.body().close();
@@ -195,7 +196,7 @@ public final class StreamingHttpProxy {
     }
 
     private static <T> HttpResponse<T> send(
-            ApiRequest request, ProxyRoute passage, Endpoint server, HttpResponse.BodyHandler<T> handler)
+            ApiRequest request, ProxyDestination passage, Endpoint server, HttpResponse.BodyHandler<T> handler)
             throws IOException {
         try {
             return passage.client().send(outgoing(request, passage, server), handler);
@@ -211,7 +212,7 @@ public final class StreamingHttpProxy {
     }
 
     /** A server that is believed for what it is must not send clients, and their credentials, elsewhere. */
-    private static boolean isForbiddenRedirect(HttpResponse<?> answer, ProxyRoute passage) {
+    private static boolean isForbiddenRedirect(HttpResponse<?> answer, ProxyDestination passage) {
         return !passage.redirects()
                 && answer.statusCode() / 100 == 3
                 && answer.headers().firstValue("location").isPresent();
@@ -225,12 +226,12 @@ public final class StreamingHttpProxy {
         return answer.headers().firstValue("content-type").orElse("application/octet-stream");
     }
 
-    private static ProxyUrlRewriter links(ProxyRoute passage, Endpoint server) {
+    private static ProxyUrlRewriter links(ProxyDestination passage, Endpoint server) {
         return new ProxyUrlRewriter(
                 passage.above(), server.uri(passage.scheme()).getAuthority());
     }
 
-    private static boolean isHtml(HttpResponse<?> answer, ProxyRoute passage) {
+    private static boolean isHtml(HttpResponse<?> answer, ProxyDestination passage) {
         String type = contentType(answer).toLowerCase(Locale.ROOT);
         return !passage.above().isEmpty()
                 && (type.equals("text/html") || type.startsWith("text/html;"))
@@ -238,7 +239,7 @@ public final class StreamingHttpProxy {
                 && answer.headers().firstValue("content-encoding").isEmpty();
     }
 
-    private static Map<String, String> headers(HttpResponse<?> answer, ProxyRoute passage, Endpoint server) {
+    private static Map<String, String> headers(HttpResponse<?> answer, ProxyDestination passage, Endpoint server) {
         Map<String, String> headers = EndToEndHeaders.ofAnswer(answer.headers().map());
         headers.remove("Content-Type");
         if (isHtml(answer, passage)) {

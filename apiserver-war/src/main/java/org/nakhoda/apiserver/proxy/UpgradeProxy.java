@@ -27,7 +27,8 @@ final class UpgradeProxy {
      * @param unreachable what a client learns when no server can be reached
      * @throws ApiException if that is so, or the server does not switch and does not say why
      */
-    static ApiResponse pass(ApiRequest request, ProxyRoute passage, Function<Exception, ApiException> unreachable) {
+    static ApiResponse pass(
+            ApiRequest request, ProxyDestination passage, Function<Exception, ApiException> unreachable) {
         IOException fault = null;
         for (Endpoint server : passage.servers()) {
             Socket socket;
@@ -52,7 +53,7 @@ final class UpgradeProxy {
         throw unreachable.apply(fault);
     }
 
-    private static ApiResponse ask(Socket socket, Endpoint server, ApiRequest request, ProxyRoute passage)
+    private static ApiResponse ask(Socket socket, Endpoint server, ApiRequest request, ProxyDestination passage)
             throws IOException {
         String upgrade = request.headers().get("upgrade");
         UpgradeHandshake.Answer answer = UpgradeHandshake.perform(

@@ -6,9 +6,9 @@ import org.nakhoda.apiserver.admission.AdmissionContext;
 import org.nakhoda.apiserver.admission.AdmissionPlugin;
 import org.nakhoda.apiserver.admission.AdmissionPlugin.AdmissionRequest;
 import org.nakhoda.apiserver.admission.AdmissionPlugin.Operation;
+import org.nakhoda.apiserver.admission.AllocatingWriteHook;
+import org.nakhoda.apiserver.admission.AllocatingWriteHook.Reservation;
 import org.nakhoda.apiserver.admission.ObjectKind;
-import org.nakhoda.apiserver.admission.WriteHook;
-import org.nakhoda.apiserver.admission.WriteHook.Reservation;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -18,9 +18,9 @@ final class AdmissionChain implements AdmissionInvoker {
     private static final Logger LOG = LoggerFactory.getLogger(AdmissionChain.class);
 
     private final List<AdmissionPlugin> steps;
-    private final List<WriteHook> hooks;
+    private final List<AllocatingWriteHook> hooks;
 
-    AdmissionChain(List<AdmissionPlugin> steps, List<WriteHook> hooks) {
+    AdmissionChain(List<AdmissionPlugin> steps, List<AllocatingWriteHook> hooks) {
         this.steps = List.copyOf(steps);
         this.hooks = List.copyOf(hooks);
     }
@@ -128,7 +128,7 @@ final class AdmissionChain implements AdmissionInvoker {
     /** The last thing before the object is encoded: gives out what is unique, and counts what is bounded. */
     Reservation reserve(AdmissionRequest request) {
         Reservation all = Reservation.NONE;
-        for (WriteHook hook : hooks) {
+        for (AllocatingWriteHook hook : hooks) {
             if (hook.handles(request)) {
                 all = reserved(all, hook, request);
             }
@@ -136,7 +136,7 @@ final class AdmissionChain implements AdmissionInvoker {
         return all;
     }
 
-    private static Reservation reserved(Reservation before, WriteHook hook, AdmissionRequest request) {
+    private static Reservation reserved(Reservation before, AllocatingWriteHook hook, AdmissionRequest request) {
         if (before == Reservation.NONE) {
             return hook.reserve(request);
         }

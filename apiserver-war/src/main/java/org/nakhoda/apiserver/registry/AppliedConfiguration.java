@@ -57,7 +57,7 @@ final class AppliedConfiguration {
     /** People write configurations by hand, so that the line helps them more than the path. */
     private static ApiException repeating(RequestContext call, String why) {
         try {
-            Yaml.parse(Utf8.text(call.request().body()));
+            Yaml.parse(StrictUtf8Decoder.text(call.request().body()));
             return ApiException.badRequest(why);
         } catch (YamlException e) {
             return ApiException.badRequest(why + " (" + e.getMessage() + ")");

@@ -12,7 +12,7 @@ import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.RequestInfo;
 import org.nakhoda.apiserver.request.SubresourceHandler;
 import org.nakhoda.apiserver.request.representation.CanonicalEncoder;
-import org.nakhoda.apiserver.request.representation.Representation;
+import org.nakhoda.apiserver.request.representation.NegotiatedRepresentation;
 import org.nakhoda.db.membership.MasterAdministration;
 import org.nakhoda.db.store.ClusterStore;
 import tools.jackson.databind.node.ObjectNode;
@@ -58,7 +58,7 @@ public final class ComponentStatusHandler implements SubresourceHandler {
                 .filter(status -> selection.matches(status, call.type()))
                 .map(status -> encoded(call.type(), status))
                 .toList();
-        Representation accepted = Representation.negotiate(call.request(), call.type());
+        NegotiatedRepresentation accepted = NegotiatedRepresentation.negotiate(call.request(), call.type());
         return ObjectResponses.list(call, accepted, TableListMetadata.complete(store.revision()), statuses);
     }
 

@@ -9,7 +9,7 @@ import org.nakhoda.api.schema.SchemaConformanceResult;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.admission.AdmissionPlugin.AdmissionRequest;
 import org.nakhoda.apiserver.admission.AdmissionPlugin.Operation;
-import org.nakhoda.apiserver.admission.WriteHook.Reservation;
+import org.nakhoda.apiserver.admission.AllocatingWriteHook.Reservation;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.EncodedDocument;
@@ -69,7 +69,7 @@ final class CreateHandler {
         Consumer<Reservation> end = Reservation::released;
         try {
             EncodedDocument document = commits.encode(call.type(), object);
-            ObjectLimits.checkObject(document, new byte[0]);
+            ObjectSizeLimits.checkObject(document, new byte[0]);
             if (call.options().dryRun()) {
                 if (store.get(call.key(name)).isPresent()) {
                     throw ApiException.alreadyExists(call.resource(), name);
@@ -82,7 +82,8 @@ final class CreateHandler {
                             call.key(name),
                             document,
                             call.origins().of(object),
-                            WritePriorities.ofCreation(call.request().caller().name(), call.key(name))));
+                            EssentialWriteClassifier.ofCreation(
+                                    call.request().caller().name(), call.key(name))));
             if (outcome instanceof WriteOutcome.Committed made) {
                 end = Reservation::committed;
                 return made.object().json();

@@ -7,7 +7,7 @@ import org.nakhoda.apiserver.registry.UpdateOperation.Part;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code certificatesigningrequests/approval}: takes the conditions, and what clients say in metadata, from the body. */
-final class CsrApprovalHandler extends PartialUpdateHandler {
+final class CsrApprovalHandler extends PartialUpdateSubresourceHandler {
     private final UpdateOperation update;
     private final Clock clock;
 

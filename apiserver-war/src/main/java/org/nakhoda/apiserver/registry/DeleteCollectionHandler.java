@@ -8,8 +8,8 @@ import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.RequestInfo;
-import org.nakhoda.apiserver.request.representation.Representation;
-import org.nakhoda.apiserver.request.representation.StoredShape;
+import org.nakhoda.apiserver.request.representation.NegotiatedRepresentation;
+import org.nakhoda.apiserver.request.representation.StoredToServedConverter;
 import org.nakhoda.db.store.StoreException;
 import org.nakhoda.db.store.StoredObject;
 
@@ -34,11 +34,11 @@ final class DeleteCollectionHandler {
     }
 
     ApiResponse handle(RequestContext call) {
-        Representation accepted = Representation.negotiate(call.request(), call.type());
+        NegotiatedRepresentation accepted = NegotiatedRepresentation.negotiate(call.request(), call.type());
         DeleteOptions options = DeleteOptions.of(call);
         ListHandler.Selected selected = list.select(call);
-        if (StoredShape.isReadTogether(call.type())) {
-            StoredShape.readAll(
+        if (StoredToServedConverter.isReadTogether(call.type())) {
+            StoredToServedConverter.readAll(
                     call.type(),
                     selected.objects().stream().map(StoredObject::json).toList());
         }

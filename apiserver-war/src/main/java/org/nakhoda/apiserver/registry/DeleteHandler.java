@@ -6,8 +6,8 @@ import java.util.concurrent.CompletableFuture;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.request.ApiResponse;
-import org.nakhoda.apiserver.request.representation.DeletionResponse;
-import org.nakhoda.apiserver.request.representation.StoredShape;
+import org.nakhoda.apiserver.request.representation.DeletionResponsePolicy;
+import org.nakhoda.apiserver.request.representation.StoredToServedConverter;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.EncodedDocument;
 import org.nakhoda.db.store.StoredObject;
@@ -38,7 +38,7 @@ final class DeleteHandler {
         if (!deleted.gone) {
             return ObjectResponses.object(call, options.cascades() ? 202 : 200, deleted.bytes);
         }
-        return DeletionResponse.isObject(call.type())
+        return DeletionResponsePolicy.isObject(call.type())
                 ? ObjectResponses.object(call, 200, deleted.bytes)
                 : ObjectResponses.success(call, 200, deleted.uid);
     }
@@ -84,8 +84,9 @@ final class DeleteHandler {
             this.asking = asking;
             this.current = store.get(call.key()).orElseThrow(() -> ApiException.notFound(call.resource(), call.name()));
             checkPreconditions(call, options, current);
-            asking.validate(AdmissionChain.deletion(call, StoredShape.tree(call.type(), current.json()), options));
-            ObjectNode object = StoredShape.tree(call.type(), current.json());
+            asking.validate(
+                    AdmissionChain.deletion(call, StoredToServedConverter.tree(call.type(), current.json()), options));
+            ObjectNode object = StoredToServedConverter.tree(call.type(), current.json());
             this.write =
                     write(call, DeletionPlan.of(call.type().strategy(), object, options, clock.instant()), current);
             this.submitted = write == null || options.dryRun() ? null : commits.submit(write);

@@ -16,7 +16,7 @@ import tools.jackson.databind.node.ObjectNode;
  * {@code pods/ephemeralcontainers}, by which a running pod is debugged: takes {@code spec.ephemeralContainers}, and
  * nothing else, from the body. Containers can be added; those that are there stay as they are.
  */
-final class EphemeralContainersHandler extends PartialUpdateHandler {
+final class EphemeralContainersHandler extends PartialUpdateSubresourceHandler {
     private static final String LIST = "ephemeralContainers";
     /** What a container that nobody restarts and nobody counts on cannot have. */
     private static final List<String> FORBIDDEN =

@@ -16,7 +16,7 @@ import org.nakhoda.apiserver.admission.ObjectKind;
 import org.nakhoda.apiserver.registry.UpdateOperation.Part;
 import org.nakhoda.apiserver.request.ApiErrors;
 import org.nakhoda.apiserver.request.ApiResponse;
-import org.nakhoda.apiserver.request.representation.StoredShape;
+import org.nakhoda.apiserver.request.representation.StoredToServedConverter;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.StoredObject;
 import tools.jackson.databind.JsonNode;
@@ -95,7 +95,7 @@ final class EvictionHandler {
         }
         byte[] disrupted = update.update(
                 call, Part.SERVER, current -> disrupted(current.deepCopy(), options), AdmissionInvoker.NONE);
-        ObjectNode told = StoredShape.tree(call.type(), disrupted);
+        ObjectNode told = StoredToServedConverter.tree(call.type(), disrupted);
         delete.delete(call, options.following(ServerSetMetadata.text(told, "resourceVersion")), AdmissionInvoker.NONE);
     }
 

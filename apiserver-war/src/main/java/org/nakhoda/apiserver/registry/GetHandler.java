@@ -4,7 +4,7 @@ import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.registry.history.HistoricalReads;
 import org.nakhoda.apiserver.registry.watch.ReadBarrier;
-import org.nakhoda.apiserver.registry.watch.ReadRevision;
+import org.nakhoda.apiserver.registry.watch.RequestedResourceVersion;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.StoredObject;
@@ -43,7 +43,7 @@ final class GetHandler {
 
     /** Waits for what the request asks to see at least. */
     void await(RequestContext call) {
-        barrier.await(ReadRevision.parameter(call.request()));
+        barrier.await(RequestedResourceVersion.parameter(call.request()));
     }
 
     /**

@@ -11,10 +11,10 @@ import org.nakhoda.apiserver.registry.ListOptions.Freshness;
 import org.nakhoda.apiserver.registry.history.HistoricalListPage;
 import org.nakhoda.apiserver.registry.history.HistoricalReads;
 import org.nakhoda.apiserver.registry.watch.ReadBarrier;
-import org.nakhoda.apiserver.registry.watch.ReadRevision;
 import org.nakhoda.apiserver.registry.watch.RequestSelectors;
+import org.nakhoda.apiserver.registry.watch.RequestedResourceVersion;
 import org.nakhoda.apiserver.request.ApiResponse;
-import org.nakhoda.apiserver.request.representation.Representation;
+import org.nakhoda.apiserver.request.representation.NegotiatedRepresentation;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.ListResult;
 import org.nakhoda.db.store.StoredObject;
@@ -33,7 +33,7 @@ final class ListHandler {
     }
 
     ApiResponse handle(RequestContext call) {
-        Representation accepted = Representation.negotiate(call.request(), call.type());
+        NegotiatedRepresentation accepted = NegotiatedRepresentation.negotiate(call.request(), call.type());
         if (HistoricalReads.asked(call.request())) {
             return earlier(call, accepted);
         }
@@ -41,7 +41,7 @@ final class ListHandler {
         return ObjectResponses.list(call, accepted, selected.position(), bytes(selected.objects));
     }
 
-    private ApiResponse earlier(RequestContext call, Representation accepted) {
+    private ApiResponse earlier(RequestContext call, NegotiatedRepresentation accepted) {
         RequestSelectors selection =
                 RequestSelectors.of(call.request(), call.type()).named(call.name());
         ListOptions options = ListOptions.of(call.request());
@@ -102,7 +102,7 @@ final class ListHandler {
         }
         if (options.from().isEmpty() && options.freshness() == Freshness.EXACT) {
             Revision exact = options.revision().orElseThrow();
-            return at(call, exact).orElseThrow(() -> ReadRevision.expired(exact));
+            return at(call, exact).orElseThrow(() -> RequestedResourceVersion.expired(exact));
         }
         barrier.await(options.revision());
         return store.list(call.type().storageResource(), call.namespace());

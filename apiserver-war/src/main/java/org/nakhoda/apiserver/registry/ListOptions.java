@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.StatusCause;
-import org.nakhoda.apiserver.registry.watch.ReadRevision;
+import org.nakhoda.apiserver.registry.watch.RequestedResourceVersion;
 import org.nakhoda.apiserver.request.ApiRequest;
 
 /**
@@ -33,7 +33,7 @@ record ListOptions(
      * @throws ApiException BAD_REQUEST for a value that cannot be read, INVALID for a combination that means nothing
      */
     static ListOptions of(ApiRequest request) {
-        Optional<Revision> revision = ReadRevision.parameter(request);
+        Optional<Revision> revision = RequestedResourceVersion.parameter(request);
         String match = request.parameter("resourceVersionMatch").orElse("");
         String token = request.parameter("continue").orElse("");
         long limit = number(request, "limit");
@@ -61,12 +61,12 @@ record ListOptions(
         if (!match.isEmpty()) {
             String field = "resourceVersionMatch";
             if (revision.isEmpty()) {
-                faults.add(ReadRevision.forbidden(
+                faults.add(RequestedResourceVersion.forbidden(
                         field, "resourceVersionMatch is forbidden unless resourceVersion is provided"));
             }
             if (continued) {
-                faults.add(
-                        ReadRevision.forbidden(field, "resourceVersionMatch is forbidden when continue is provided"));
+                faults.add(RequestedResourceVersion.forbidden(
+                        field, "resourceVersionMatch is forbidden when continue is provided"));
             }
             if (!match.equals("Exact") && !match.equals("NotOlderThan")) {
                 faults.add(new StatusCause(
@@ -75,15 +75,16 @@ record ListOptions(
                         field));
             }
             if (match.equals("Exact") && revision.filter(r -> r.value() == 0).isPresent()) {
-                faults.add(ReadRevision.forbidden(
+                faults.add(RequestedResourceVersion.forbidden(
                         field, "resourceVersionMatch \"Exact\" is forbidden for resourceVersion \"0\""));
             }
         }
         if (request.query().containsKey("sendInitialEvents")) {
-            faults.add(ReadRevision.forbidden("sendInitialEvents", "sendInitialEvents is forbidden for list"));
+            faults.add(
+                    RequestedResourceVersion.forbidden("sendInitialEvents", "sendInitialEvents is forbidden for list"));
         }
         if (!faults.isEmpty()) {
-            throw ReadRevision.invalid(faults);
+            throw RequestedResourceVersion.invalid(faults);
         }
     }
 

@@ -141,7 +141,7 @@ final class ManagedFieldsUpdater {
     }
 
     private static KindVersionConversions versions(RequestContext call) {
-        return new KindVersions(call.catalogue(), call.type());
+        return new KindVersionConverter(call.catalogue(), call.type());
     }
 
     private static void set(ObjectNode object, ArrayNode managed) {

@@ -7,8 +7,8 @@ import org.nakhoda.api.json.Json;
 import org.nakhoda.api.masters.MasterKind;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.table.TableListMetadata;
-import org.nakhoda.apiserver.ha.masters.MasterErrors;
 import org.nakhoda.apiserver.ha.masters.MasterJoinHandler;
+import org.nakhoda.apiserver.ha.masters.MembershipErrorMapper;
 import org.nakhoda.apiserver.registry.watch.RequestSelectors;
 import org.nakhoda.apiserver.request.ApiErrors;
 import org.nakhoda.apiserver.request.ApiRequest;
@@ -16,7 +16,7 @@ import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.RequestInfo;
 import org.nakhoda.apiserver.request.SubresourceHandler;
 import org.nakhoda.apiserver.request.representation.CanonicalEncoder;
-import org.nakhoda.apiserver.request.representation.Representation;
+import org.nakhoda.apiserver.request.representation.NegotiatedRepresentation;
 import org.nakhoda.db.membership.MasterAdministration;
 import org.nakhoda.db.membership.MasterStatus;
 import org.nakhoda.db.membership.MastersException;
@@ -89,7 +89,7 @@ public final class MasterResourceHandler implements SubresourceHandler {
                 .filter(master -> selection.matches(master, call.type()))
                 .map(master -> encoded(call.type(), master))
                 .toList();
-        Representation accepted = Representation.negotiate(call.request(), call.type());
+        NegotiatedRepresentation accepted = NegotiatedRepresentation.negotiate(call.request(), call.type());
         return ObjectResponses.list(call, accepted, TableListMetadata.complete(store.revision()), objects);
     }
 
@@ -99,7 +99,7 @@ public final class MasterResourceHandler implements SubresourceHandler {
     }
 
     private ApiResponse change(RequestContext call, int success, boolean dryRun, Change change) {
-        MasterAdministration masters = store.masters().orElseThrow(MasterErrors::none);
+        MasterAdministration masters = store.masters().orElseThrow(MembershipErrorMapper::none);
         if (call.name().isEmpty()) {
             throw ApiErrors.methodNotAllowed();
         }
@@ -108,7 +108,7 @@ public final class MasterResourceHandler implements SubresourceHandler {
             try {
                 change.of(masters);
             } catch (MastersException e) {
-                throw MasterErrors.of(e, call.name());
+                throw MembershipErrorMapper.of(e, call.name());
             }
         }
         return ObjectResponses.success(call, success, "");

@@ -6,7 +6,7 @@ import java.util.Map;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.table.TableListMetadata;
 import org.nakhoda.apiserver.request.ApiResponse;
-import org.nakhoda.apiserver.request.representation.Representation;
+import org.nakhoda.apiserver.request.representation.NegotiatedRepresentation;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Answers with an object, in the representation that the client accepts. */
@@ -15,13 +15,13 @@ final class ObjectResponses {
 
     /** @param stored an object in the shape in which it is stored */
     static ApiResponse object(RequestContext call, int status, byte[] stored) {
-        Representation accepted = Representation.negotiate(call.request(), call.type());
+        NegotiatedRepresentation accepted = NegotiatedRepresentation.negotiate(call.request(), call.type());
         return new ApiResponse(status, headers(call.warnings()), accepted.object(call.type(), stored, call.request()));
     }
 
     /** @param position of the objects in the whole list */
     static ApiResponse list(
-            RequestContext call, Representation accepted, TableListMetadata position, List<byte[]> stored) {
+            RequestContext call, NegotiatedRepresentation accepted, TableListMetadata position, List<byte[]> stored) {
         return new ApiResponse(
                 200, headers(call.warnings()), accepted.list(call.type(), position, stored, call.request()));
     }
@@ -35,7 +35,8 @@ final class ObjectResponses {
 
     /** An object that is sent as it is, such as a Status or a Scale. */
     static ApiResponse plain(RequestContext call, int status, ObjectNode object) {
-        return new ApiResponse(status, headers(call.warnings()), Representation.plain(call.request(), object));
+        return new ApiResponse(
+                status, headers(call.warnings()), NegotiatedRepresentation.plain(call.request(), object));
     }
 
     /** Kubernetes' answer to what succeeded and has no object to show. */

@@ -5,7 +5,7 @@ import org.nakhoda.api.core.PodResizeValidation;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code pods/resize}: takes what containers ask for, and nothing else, from the body. */
-final class PodResizeHandler extends PartialUpdateHandler {
+final class PodResizeHandler extends PartialUpdateSubresourceHandler {
     private final UpdateOperation update;
 
     PodResizeHandler(GetHandler get, UpdateOperation update) {

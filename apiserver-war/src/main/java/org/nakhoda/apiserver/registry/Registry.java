@@ -18,11 +18,11 @@ import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
 import org.nakhoda.apiserver.admission.AdmissionPlugin;
-import org.nakhoda.apiserver.admission.WriteHook;
+import org.nakhoda.apiserver.admission.AllocatingWriteHook;
 import org.nakhoda.apiserver.registry.UpdateOperation.Part;
 import org.nakhoda.apiserver.registry.history.HistoricalReads;
+import org.nakhoda.apiserver.registry.watch.AccessPeriodGuard;
 import org.nakhoda.apiserver.registry.watch.ReadBarrier;
-import org.nakhoda.apiserver.registry.watch.WatchGuard;
 import org.nakhoda.apiserver.registry.watch.WatchHandler;
 import org.nakhoda.apiserver.request.ApiErrors;
 import org.nakhoda.apiserver.request.ApiRequest;
@@ -30,7 +30,7 @@ import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.RequestInfo;
 import org.nakhoda.apiserver.request.ResourcePath;
 import org.nakhoda.apiserver.request.SubresourceHandler;
-import org.nakhoda.apiserver.request.representation.StoredShape;
+import org.nakhoda.apiserver.request.representation.StoredToServedConverter;
 import org.nakhoda.apiserver.security.authz.Authorizer;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.StoredObject;
@@ -46,7 +46,8 @@ public final class Registry {
     /** Subresources whose bodies are passed on and not decoded. */
     private static final Set<String> STREAMS = Set.of("proxy", "exec", "attach", "portforward");
 
-    private final WriteBudget budget = new WriteBudget(Runtime.getRuntime().maxMemory() / 8, Duration.ofSeconds(15));
+    private final WriteMemoryBudget budget =
+            new WriteMemoryBudget(Runtime.getRuntime().maxMemory() / 8, Duration.ofSeconds(15));
     private final ClusterStore store;
     private final Catalogue catalogue;
     private final Clock clock;
@@ -72,7 +73,7 @@ public final class Registry {
             ClusterStore store,
             Catalogue catalogue,
             List<AdmissionPlugin> admission,
-            List<WriteHook> hooks,
+            List<AllocatingWriteHook> hooks,
             List<SubresourceHandler> handlers,
             WatchHandler watches,
             HistoricalReads past,
@@ -270,8 +271,8 @@ public final class Registry {
         }
         return catalogue
                 .byResource(target.group(), target.version(), target.resource())
-                .filter(type ->
-                        !StoredShape.isReadTogether(type) && handler(type, "").isEmpty())
+                .filter(type -> !StoredToServedConverter.isReadTogether(type)
+                        && handler(type, "").isEmpty())
                 .filter(type -> get.isAtHand(new ResourceKey(
                         type.storageResource(), type.namespaced() ? target.namespace() : "", target.name())))
                 .isPresent();
@@ -286,8 +287,8 @@ public final class Registry {
     }
 
     /** A follower authorizes a read and then catches up with the leader. By then the namespace may be another team's. */
-    private ApiResponse read(RequestContext call, Function<WatchGuard, ApiResponse> verb) {
-        WatchGuard guard = past.guard(call.request(), call.target(), call.type());
+    private ApiResponse read(RequestContext call, Function<AccessPeriodGuard, ApiResponse> verb) {
+        AccessPeriodGuard guard = past.guard(call.request(), call.target(), call.type());
         ApiResponse response = verb.apply(guard);
         if (guard.isOutlived()) {
             response.body().drop();

@@ -55,7 +55,7 @@ final class RequestBodyDecoder {
             throw ApiException.badRequest("the request's body is empty: send an object");
         }
         if (encoding == Encoding.PROTOBUF) {
-            return ObjectLimits.checkBody(body, ProtobufDecoder.decode(body));
+            return ObjectSizeLimits.checkBody(body, ProtobufDecoder.decode(body));
         }
         JsonNode node = encoding == Encoding.YAML ? yaml(call) : json(call);
         if (node instanceof ObjectNode object) {
@@ -84,9 +84,10 @@ final class RequestBodyDecoder {
     static JsonNode yaml(RequestContext call) {
         try {
             List<String> repeated = new ArrayList<>(0);
-            JsonNode last = Yaml.parseRepeating(Utf8.text(call.request().body()), repeated);
+            JsonNode last =
+                    Yaml.parseRepeating(StrictUtf8Decoder.text(call.request().body()), repeated);
             note(call, repeated);
-            return ObjectLimits.checkBody(call.request().body(), last);
+            return ObjectSizeLimits.checkBody(call.request().body(), last);
         } catch (YamlException e) {
             throw ApiException.badRequest("error decoding from yaml: " + e.getMessage());
         } catch (JacksonException e) {

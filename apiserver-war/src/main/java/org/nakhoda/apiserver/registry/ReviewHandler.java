@@ -10,7 +10,7 @@ import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.RequestInfo;
 import org.nakhoda.apiserver.request.SubresourceHandler;
-import org.nakhoda.apiserver.request.representation.Representation;
+import org.nakhoda.apiserver.request.representation.NegotiatedRepresentation;
 import org.nakhoda.apiserver.security.authn.UserInfo;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -69,7 +69,7 @@ public final class ReviewHandler implements SubresourceHandler {
             ServerSetMetadata.requireOwnNamespace(question, call);
         }
         admission.ask(AdmissionChain.request(Operation.CREATE, call, ObjectKind.of(kind), question, null));
-        Representation.refuseUnlessWhole(request);
+        NegotiatedRepresentation.refuseUnlessWhole(request);
         return ObjectResponses.plain(call, 201, answerer.answer(target, question, request.caller()));
     }
 }

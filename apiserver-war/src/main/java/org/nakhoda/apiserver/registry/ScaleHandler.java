@@ -16,7 +16,7 @@ import org.nakhoda.apiserver.admission.ObjectKind;
 import org.nakhoda.apiserver.registry.UpdateOperation.Part;
 import org.nakhoda.apiserver.request.ApiErrors;
 import org.nakhoda.apiserver.request.ApiResponse;
-import org.nakhoda.apiserver.request.representation.StoredShape;
+import org.nakhoda.apiserver.request.representation.StoredToServedConverter;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -69,7 +69,8 @@ final class ScaleHandler {
                         200,
                         scale(
                                 call,
-                                StoredShape.tree(call.type(), get.current(call).json())));
+                                StoredToServedConverter.tree(
+                                        call.type(), get.current(call).json())));
             }
             case "update" -> {
                 ObjectNode scale = RequestBodyDecoder.object(call, scaleType());
@@ -111,7 +112,7 @@ final class ScaleHandler {
                     return object;
                 },
                 new AskingAboutScale(call));
-        return ObjectResponses.plain(call, 200, scale(call, StoredShape.tree(call.type(), written)));
+        return ObjectResponses.plain(call, 200, scale(call, StoredToServedConverter.tree(call.type(), written)));
     }
 
     /** A Scale is applied as the part of the object that it stands for. */
@@ -130,7 +131,7 @@ final class ScaleHandler {
                     return object;
                 },
                 new AskingAboutScale(call));
-        return ObjectResponses.plain(call, 200, scale(call, StoredShape.tree(call.type(), written)));
+        return ObjectResponses.plain(call, 200, scale(call, StoredToServedConverter.tree(call.type(), written)));
     }
 
     private static ObjectNode part(RequestContext call, ObjectNode scale) {

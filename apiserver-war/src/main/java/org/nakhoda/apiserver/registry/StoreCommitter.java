@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 import org.nakhoda.api.catalogue.Catalogue;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.status.ApiException;
-import org.nakhoda.apiserver.admission.WriteHook.Reservation;
+import org.nakhoda.apiserver.admission.AllocatingWriteHook.Reservation;
 import org.nakhoda.apiserver.request.representation.CanonicalEncoder;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.EncodedDocument;

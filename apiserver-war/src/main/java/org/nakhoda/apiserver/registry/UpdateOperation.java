@@ -14,8 +14,8 @@ import org.nakhoda.api.schema.SchemaConformanceResult;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.admission.AdmissionPlugin.AdmissionRequest;
 import org.nakhoda.apiserver.admission.AdmissionPlugin.Operation;
-import org.nakhoda.apiserver.admission.WriteHook.Reservation;
-import org.nakhoda.apiserver.request.representation.StoredShape;
+import org.nakhoda.apiserver.admission.AllocatingWriteHook.Reservation;
+import org.nakhoda.apiserver.request.representation.StoredToServedConverter;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.EncodedDocument;
 import org.nakhoda.db.store.StoreException;
@@ -122,7 +122,7 @@ final class UpdateOperation {
 
     /** The current state, as this release would have stored it, so that what earlier ones left out or kept counts for no change. */
     private static ObjectNode stored(RequestContext call, StoredObject current) {
-        ObjectNode object = StoredShape.tree(call.type(), current.json());
+        ObjectNode object = StoredToServedConverter.tree(call.type(), current.json());
         if (call.type().mergesStrategically()) {
             SchemaConformanceResult.check(call.type().schema(), object);
         }
@@ -242,7 +242,7 @@ final class UpdateOperation {
             return Optional.of(current.json());
         }
         if (!completesDeletion) {
-            ObjectLimits.checkObject(document, current.json());
+            ObjectSizeLimits.checkObject(document, current.json());
         }
         if (call.options().dryRun()) {
             return Optional.of(unchanged);
@@ -261,7 +261,7 @@ final class UpdateOperation {
                                 current.revision(),
                                 document,
                                 call.origins().ofChange(admitted.old(), object),
-                                WritePriorities.ofUpdate(
+                                EssentialWriteClassifier.ofUpdate(
                                         call.request().caller().name(),
                                         key.resource(),
                                         admitted.old(),

@@ -12,7 +12,7 @@ import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.RequestInfo;
 import org.nakhoda.apiserver.request.SubresourceHandler;
 import org.nakhoda.apiserver.request.representation.CanonicalEncoder;
-import org.nakhoda.apiserver.request.representation.Representation;
+import org.nakhoda.apiserver.request.representation.NegotiatedRepresentation;
 import org.nakhoda.db.store.ClusterStore;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -65,7 +65,7 @@ public final class VirtualResourceHandler implements SubresourceHandler {
     private ApiResponse list(RequestContext call) {
         RequestSelectors selection =
                 RequestSelectors.of(call.request(), call.type()).named(call.name());
-        Representation accepted = Representation.negotiate(call.request(), call.type());
+        NegotiatedRepresentation accepted = NegotiatedRepresentation.negotiate(call.request(), call.type());
         List<byte[]> objects = source.list(call.type(), call.namespace()).stream()
                 .filter(object -> selection.matches(object, call.type()))
                 .map(object -> encoded(call.type(), object))

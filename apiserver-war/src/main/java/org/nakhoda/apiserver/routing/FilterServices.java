@@ -2,11 +2,11 @@ package org.nakhoda.apiserver.routing;
 
 import org.nakhoda.apiserver.extension.aggregation.AggregatedApiProxy;
 import org.nakhoda.apiserver.request.Audit;
+import org.nakhoda.apiserver.request.CredentialBoundStreams;
 import org.nakhoda.apiserver.request.ErrorResponseWriter;
 import org.nakhoda.apiserver.request.FlowControl;
 import org.nakhoda.apiserver.request.LeaderForwarding;
 import org.nakhoda.apiserver.request.RequestObserver;
-import org.nakhoda.apiserver.request.SessionStreamTracker;
 import org.nakhoda.apiserver.security.authn.AuthenticatorChain;
 import org.nakhoda.apiserver.security.authz.Authorizer;
 import org.nakhoda.apiserver.security.revocation.RevocationCheck;
@@ -18,7 +18,7 @@ import org.nakhoda.apiserver.security.revocation.RevocationCheck;
  */
 public record FilterServices(
         RevocationCheck revocations,
-        SessionStreamTracker certificateStreams,
+        CredentialBoundStreams certificateStreams,
         RequestObserver observer,
         Audit audit,
         AuthenticatorChain authentication,

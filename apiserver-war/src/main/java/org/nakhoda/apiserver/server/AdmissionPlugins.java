@@ -33,7 +33,7 @@ import org.nakhoda.apiserver.admission.certificate.CertificateSigning;
 import org.nakhoda.apiserver.admission.certificate.CertificateSubjectRestriction;
 import org.nakhoda.apiserver.admission.limitrange.LimitRanger;
 import org.nakhoda.apiserver.admission.podsecurity.PodSecurity;
-import org.nakhoda.apiserver.admission.policy.ExpressionValidator;
+import org.nakhoda.apiserver.admission.policy.CelExpressionAdmission;
 import org.nakhoda.apiserver.admission.policy.MutatingAdmissionPolicy;
 import org.nakhoda.apiserver.admission.policy.PolicyParameterAuthorizer;
 import org.nakhoda.apiserver.admission.policy.ValidatingAdmissionPolicy;
@@ -91,7 +91,7 @@ final class AdmissionPlugins {
                 new NodeDeclaredFeatureValidator(store),
                 new PodResizeValidator(store),
                 new RbacEscalationCheck(authorizer, rbac),
-                new ExpressionValidator(),
+                new CelExpressionAdmission(),
                 new DeviceSelectorValidator(),
                 new DraAdminAccessAdmission(store),
                 new ResourceClaimStatusAuthorization(authorizer),

@@ -15,17 +15,17 @@ import org.nakhoda.apiserver.admission.AdmissionPlugin;
 import org.nakhoda.apiserver.admission.quota.ResourceQuotaAdmission;
 import org.nakhoda.apiserver.extension.client.ExtensionClient;
 import org.nakhoda.apiserver.extension.client.ServiceEndpoints;
-import org.nakhoda.apiserver.extension.customresource.ConversionWebhooks;
+import org.nakhoda.apiserver.extension.customresource.ConversionWebhookClient;
 import org.nakhoda.apiserver.extension.customresource.LiveCatalogue;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.ApiRouter;
 import org.nakhoda.apiserver.request.ResourcePath;
 import org.nakhoda.apiserver.request.representation.CanonicalEncoder;
-import org.nakhoda.apiserver.routing.Endpoints;
 import org.nakhoda.apiserver.routing.FilterServices;
 import org.nakhoda.apiserver.routing.JaxRsRuntime;
-import org.nakhoda.apiserver.security.audit.AuditLog;
+import org.nakhoda.apiserver.routing.ResourceServices;
+import org.nakhoda.apiserver.security.audit.AuditSubsystem;
 import org.nakhoda.apiserver.transport.http.HttpRequestHandler;
 import org.nakhoda.config.settings.Settings;
 import org.nakhoda.db.store.ClusterStore;
@@ -34,19 +34,19 @@ import org.nakhoda.db.store.ObjectIndexer;
 /** The API server without its container: the store, and the subsystems built on it. It stops them in reverse order. */
 public final class ApiServer implements HttpRequestHandler, AutoCloseable {
     private final DeferredRouter router = new DeferredRouter();
-    private final AuditLog audit;
+    private final AuditSubsystem audit;
     private final ServerContext context;
     private final MonitoringModule monitoring;
     private final SecurityModule security;
     private final RegistryModule registry;
     private final RoutingModule routing;
-    private final LeaderModule leader;
+    private final LeaderTasksModule leader;
 
     private ApiServer(
             Settings settings,
             ClusterStore store,
             LiveCatalogue catalogue,
-            AuditLog audit,
+            AuditSubsystem audit,
             ScheduledExecutorService timer,
             ExecutorService executor)
             throws IOException {
@@ -57,7 +57,7 @@ public final class ApiServer implements HttpRequestHandler, AutoCloseable {
         this.security = new SecurityModule(context);
         this.registry = new RegistryModule(context, security);
         this.routing = new RoutingModule(context, security, registry, monitoring, audit);
-        this.leader = new LeaderModule(context, security, registry, routing);
+        this.leader = new LeaderTasksModule(context, security, registry, routing);
     }
 
     /**
@@ -76,11 +76,11 @@ public final class ApiServer implements HttpRequestHandler, AutoCloseable {
             ExecutorService executor) {
         ExtensionClient.allowNames();
         // before the store, so that an error in its files is reported at once
-        AuditLog audit = AuditLog.of(settings.audit(), executor, Clock.systemUTC());
+        AuditSubsystem audit = AuditSubsystem.of(settings.audit(), executor, Clock.systemUTC());
         LiveCatalogue catalogue = new LiveCatalogue(BuiltinCatalogue.instance(), new CrdCelEnvironment());
         ClusterStore store = opener.apply(new CanonicalEncoder(catalogue));
         ExtensionClient converters = new ExtensionClient(executor, ExtensionClient.CONNECT_TIMEOUT);
-        catalogue.watch(store, new ConversionWebhooks(converters, new ServiceEndpoints(store)));
+        catalogue.watch(store, new ConversionWebhookClient(converters, new ServiceEndpoints(store)));
         try {
             ApiServer server = new ApiServer(settings, store, catalogue, audit, timer, executor);
             server.router.connect(jaxRs.deploy(server.endpoints(), server.filterServices()));
@@ -96,7 +96,7 @@ public final class ApiServer implements HttpRequestHandler, AutoCloseable {
         }
     }
 
-    public Endpoints endpoints() {
+    public ResourceServices endpoints() {
         return routing.endpoints;
     }
 

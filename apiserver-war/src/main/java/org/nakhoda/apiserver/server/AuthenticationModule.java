@@ -7,20 +7,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import org.nakhoda.apiserver.console.Console;
-import org.nakhoda.apiserver.console.CredentialChecks;
+import org.nakhoda.apiserver.console.ConsoleBackend;
+import org.nakhoda.apiserver.console.LoginCredentialChecks;
 import org.nakhoda.apiserver.console.session.SessionCipher;
 import org.nakhoda.apiserver.security.authn.Authenticator;
 import org.nakhoda.apiserver.security.authn.AuthenticatorChain;
 import org.nakhoda.apiserver.security.authn.BootstrapTokenAuthenticator;
 import org.nakhoda.apiserver.security.authn.ClientCertificateAuthenticator;
-import org.nakhoda.apiserver.security.authn.MasterAuthenticator;
-import org.nakhoda.apiserver.security.authn.MasterCertificates;
+import org.nakhoda.apiserver.security.authn.ForwardedCallerAuthenticator;
+import org.nakhoda.apiserver.security.authn.MasterCertificateVerifier;
 import org.nakhoda.apiserver.security.authn.ServiceAccountTokenAuthenticator;
 import org.nakhoda.apiserver.security.oidc.AuthorizationCodeFlow;
 import org.nakhoda.apiserver.security.oidc.IdTokenAuthenticator;
 import org.nakhoda.apiserver.security.oidc.OidcProviderClient;
-import org.nakhoda.apiserver.security.revocation.CertificateRecords;
+import org.nakhoda.apiserver.security.revocation.CertificateInventoryStore;
 import org.nakhoda.apiserver.security.revocation.RevocationCheck;
 import org.nakhoda.config.settings.LoginSettings;
 import org.nakhoda.config.settings.Settings;
@@ -32,7 +32,7 @@ final class AuthenticationModule {
     private final SessionCipher seal;
     private final Optional<IdTokenAuthenticator> idTokens;
     private final Optional<AuthorizationCodeFlow> codeFlow;
-    private final MasterCertificates masters;
+    private final MasterCertificateVerifier masters;
     private final RevocationCheck revocations;
     private final AuthenticatorChain authentication;
 
@@ -40,7 +40,7 @@ final class AuthenticationModule {
     AuthenticationModule(
             Settings all,
             ClusterStore store,
-            CertificateRecords certificates,
+            CertificateInventoryStore certificates,
             ServiceAccountTokenAuthenticator accounts,
             Clock clock,
             Executor executor)
@@ -48,7 +48,7 @@ final class AuthenticationModule {
         Path pki = all.dataDir().resolve("pki");
         this.settings = all.login();
         this.seal = new SessionCipher(pki.resolve("sa.key"));
-        this.masters = MasterCertificates.load(pki.resolve("masters-ca.crt"));
+        this.masters = MasterCertificateVerifier.load(pki.resolve("masters-ca.crt"));
         this.revocations = new RevocationCheck(certificates, masters);
         Optional<OidcProviderClient> provider = settings.oidc().on()
                 ? Optional.of(new OidcProviderClient(settings.oidc(), executor))
@@ -57,7 +57,7 @@ final class AuthenticationModule {
         this.codeFlow = provider.map(it -> new AuthorizationCodeFlow(it, idTokens.orElseThrow()));
         List<Authenticator> ways = new ArrayList<>(List.of(
                 revocations,
-                new MasterAuthenticator(masters, clock),
+                new ForwardedCallerAuthenticator(masters, clock),
                 new ClientCertificateAuthenticator(clock),
                 new BootstrapTokenAuthenticator(store, clock)));
         idTokens.ifPresent(ways::add);
@@ -74,7 +74,7 @@ final class AuthenticationModule {
         return revocations;
     }
 
-    MasterCertificates masters() {
+    MasterCertificateVerifier masters() {
         return masters;
     }
 
@@ -83,8 +83,8 @@ final class AuthenticationModule {
         return credentials -> idTokens.flatMap(tokens -> tokens.authenticate(credentials));
     }
 
-    Console console(Console.Server server) {
-        return new Console(
-                server, settings, seal, new CredentialChecks(authentication, codeFlow, revocations::isRevoked));
+    ConsoleBackend console(ConsoleBackend.Server server) {
+        return new ConsoleBackend(
+                server, settings, seal, new LoginCredentialChecks(authentication, codeFlow, revocations::isRevoked));
     }
 }

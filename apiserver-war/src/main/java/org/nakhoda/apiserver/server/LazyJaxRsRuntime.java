@@ -3,9 +3,9 @@ package org.nakhoda.apiserver.server;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.function.Supplier;
 import org.nakhoda.apiserver.request.ApiRouter;
-import org.nakhoda.apiserver.routing.Endpoints;
 import org.nakhoda.apiserver.routing.FilterServices;
 import org.nakhoda.apiserver.routing.JaxRsRuntime;
+import org.nakhoda.apiserver.routing.ResourceServices;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,7 +41,7 @@ final class LazyJaxRsRuntime implements JaxRsRuntime {
     }
 
     @Override
-    public ApiRouter deploy(Endpoints endpoints, FilterServices services) {
+    public ApiRouter deploy(ResourceServices endpoints, FilterServices services) {
         return runtime().deploy(endpoints, services);
     }
 

@@ -7,17 +7,17 @@ import java.util.ArrayList;
 import java.util.List;
 import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.apiserver.admission.AdmissionPlugin;
-import org.nakhoda.apiserver.admission.WriteHook;
+import org.nakhoda.apiserver.admission.AllocatingWriteHook;
 import org.nakhoda.apiserver.admission.quota.ResourceQuotaAdmission;
 import org.nakhoda.apiserver.discovery.VersionInfo;
 import org.nakhoda.apiserver.ha.masters.MasterJoinHandler;
 import org.nakhoda.apiserver.monitoring.metrics.AdmissionMetrics;
 import org.nakhoda.apiserver.monitoring.resourcemetrics.ResourceMetricsScraper;
 import org.nakhoda.apiserver.proxy.AgentDialer;
-import org.nakhoda.apiserver.proxy.AgentReportReader;
+import org.nakhoda.apiserver.proxy.AgentReportFetcher;
 import org.nakhoda.apiserver.proxy.ProxySubresourceHandler;
 import org.nakhoda.apiserver.proxy.StreamingHttpProxy;
-import org.nakhoda.apiserver.registry.ConnectAdmission;
+import org.nakhoda.apiserver.registry.ConnectRequestAdmission;
 import org.nakhoda.apiserver.registry.Registry;
 import org.nakhoda.apiserver.registry.allocation.ServiceAllocators;
 import org.nakhoda.apiserver.registry.history.HistoricalReads;
@@ -25,8 +25,8 @@ import org.nakhoda.apiserver.registry.watch.WatchHandler;
 import org.nakhoda.apiserver.request.SubresourceHandler;
 import org.nakhoda.apiserver.security.authz.AccessReviewHandler;
 import org.nakhoda.apiserver.security.authz.Authorizer;
-import org.nakhoda.apiserver.security.revocation.RevocationHook;
-import org.nakhoda.apiserver.security.revocation.SigningHook;
+import org.nakhoda.apiserver.security.revocation.IssuedCertificateRecorder;
+import org.nakhoda.apiserver.security.revocation.RevocationWriteHook;
 import org.nakhoda.apiserver.security.serviceaccount.TokenRequestHandler;
 import org.nakhoda.apiserver.security.serviceaccount.TokenSigner;
 import org.nakhoda.db.store.ClusterStore;
@@ -53,7 +53,7 @@ final class RegistryModule implements AutoCloseable {
                 clock,
                 context.executor());
         this.usage = new ResourceMetricsScraper(
-                store, new AgentReportReader(store, dialer)::read, clock, context.executor(), context.timer());
+                store, new AgentReportFetcher(store, dialer)::read, clock, context.executor(), context.timer());
         this.registry = new Registry(
                 store,
                 context.catalogue(),
@@ -67,12 +67,12 @@ final class RegistryModule implements AutoCloseable {
     }
 
     /** Quota is the last check that may reject a write, and precedes the allocations that would then have to be undone. */
-    private List<WriteHook> writeHooks(ServerContext context, SecurityModule security) {
-        List<WriteHook> hooks = new ArrayList<>();
+    private List<AllocatingWriteHook> writeHooks(ServerContext context, SecurityModule security) {
+        List<AllocatingWriteHook> hooks = new ArrayList<>();
         hooks.add(new ResourceQuotaAdmission(context.store(), context.catalogue(), context.clock()));
         hooks.addAll(allocators.hooks());
-        hooks.add(new RevocationHook(security.certificates, context.clock()));
-        hooks.add(new SigningHook(security.certificates, security.inventory::recorded, context.clock()));
+        hooks.add(new RevocationWriteHook(security.certificates, context.clock()));
+        hooks.add(new IssuedCertificateRecorder(security.certificates, security.inventory::recorded, context.clock()));
         return hooks;
     }
 
@@ -88,7 +88,7 @@ final class RegistryModule implements AutoCloseable {
                 dialer,
                 new StreamingHttpProxy(context.executor()),
                 IpAddress.parse(context.settings().nodeAddress()));
-        return new SubresourceHandlers(context.catalogue())
+        return new SubresourceHandlersBuilder(context.catalogue())
                 .reviews(
                         new AccessReviewHandler(authorizer, security.rbac),
                         security.tokens,
@@ -96,7 +96,7 @@ final class RegistryModule implements AutoCloseable {
                         List.of(security.issuer))
                 .tokens(new TokenRequestHandler(store, signer, authorizer, context.clock()), admission)
                 .masters(store, joins, security.certificates::revokeMaster)
-                .nodes(store, dialer, proxies, new ConnectAdmission(admission, authorizer))
+                .nodes(store, dialer, proxies, new ConnectRequestAdmission(admission, authorizer))
                 .usage(store, usage)
                 .scheduling(store)
                 .all();

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import org.nakhoda.api.catalogue.Catalogue;
-import org.nakhoda.apiserver.console.Console;
+import org.nakhoda.apiserver.console.ConsoleBackend;
 import org.nakhoda.apiserver.console.view.ViewEndpoints;
 import org.nakhoda.apiserver.discovery.DiscoveryEndpoints;
 import org.nakhoda.apiserver.discovery.VersionEndpoint;
@@ -20,11 +20,11 @@ import org.nakhoda.apiserver.monitoring.metrics.RequestMetricsObserver;
 import org.nakhoda.apiserver.registry.backup.BackupEndpoint;
 import org.nakhoda.apiserver.registry.history.HistoryEndpoints;
 import org.nakhoda.apiserver.request.flowcontrol.PriorityAndFairness;
-import org.nakhoda.apiserver.request.representation.Representation;
-import org.nakhoda.apiserver.routing.Endpoints;
+import org.nakhoda.apiserver.request.representation.NegotiatedRepresentation;
 import org.nakhoda.apiserver.routing.FilterServices;
-import org.nakhoda.apiserver.routing.RemotePaths;
-import org.nakhoda.apiserver.security.audit.AuditLog;
+import org.nakhoda.apiserver.routing.RemoteServerPathMatcher;
+import org.nakhoda.apiserver.routing.ResourceServices;
+import org.nakhoda.apiserver.security.audit.AuditSubsystem;
 import org.nakhoda.apiserver.security.serviceaccount.IssuerDiscovery;
 import org.nakhoda.config.settings.Settings;
 import org.nakhoda.db.store.ClusterStore;
@@ -37,17 +37,17 @@ final class RoutingModule implements AutoCloseable {
 
     final PriorityAndFairness flowControl;
     final ApiServiceController aggregation;
-    final RemotePaths remotePaths;
-    final Console console;
+    final RemoteServerPathMatcher remotePaths;
+    final ConsoleBackend console;
     final FilterServices filterServices;
-    final Endpoints endpoints;
+    final ResourceServices endpoints;
 
     RoutingModule(
             ServerContext context,
             SecurityModule security,
             RegistryModule registry,
             MonitoringModule monitoring,
-            AuditLog audit)
+            AuditSubsystem audit)
             throws IOException {
         ClusterStore store = context.store();
         this.flowControl = new PriorityAndFairness(
@@ -62,8 +62,8 @@ final class RoutingModule implements AutoCloseable {
                 () -> store.epoch().isPresent(),
                 context.clock());
         AggregatedApiProxy aggregated = aggregation.proxy();
-        this.remotePaths = new RemotePaths(context.api(), aggregated);
-        this.console = security.callers.console(new Console.Server(
+        this.remotePaths = new RemoteServerPathMatcher(context.api(), aggregated);
+        this.console = security.callers.console(new ConsoleBackend.Server(
                 context.api(),
                 remotePaths,
                 store,
@@ -76,7 +76,7 @@ final class RoutingModule implements AutoCloseable {
                 store,
                 security.callers.masters(),
                 info -> aggregated.serves(info.group(), info.version()),
-                Representation::refusal,
+                NegotiatedRepresentation::refusal,
                 monitoring.masters::forwarded);
         this.filterServices = new FilterServices(
                 security.callers.revocations(),
@@ -88,17 +88,17 @@ final class RoutingModule implements AutoCloseable {
                 flowControl,
                 security.authorizer,
                 aggregated,
-                Representation::refusal);
+                NegotiatedRepresentation::refusal);
         this.endpoints = endpoints(context, security, registry, monitoring);
     }
 
-    private Endpoints endpoints(
+    private ResourceServices endpoints(
             ServerContext context, SecurityModule security, RegistryModule registry, MonitoringModule monitoring) {
         Settings settings = context.settings();
         ClusterStore store = context.store();
         Catalogue catalogue = context.catalogue();
         VersionInfo version = VersionInfo.ofThisBuild();
-        return new Endpoints(
+        return new ResourceServices(
                 registry.registry,
                 new DiscoveryEndpoints(
                         catalogue, aggregation.versions(), settings.nodeAddress() + ":" + settings.apiPort()),

@@ -143,7 +143,7 @@ class DefaultObjectsInitializerTest {
         edit("clusterroles", "system:kube-dns", role -> ((ArrayNode) role.path("rules")).removeAll());
         edit("clusterroles", "system:basic-user", role -> {
             ((ArrayNode) role.path("rules")).removeAll();
-            role.withObject("/metadata/annotations").put(RoleDeclaration.AUTOUPDATE, "false");
+            role.withObject("/metadata/annotations").put(DefaultRoleBuilder.AUTOUPDATE, "false");
         });
 
         bootstrap.run();

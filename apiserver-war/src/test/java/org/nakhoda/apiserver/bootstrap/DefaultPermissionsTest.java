@@ -17,15 +17,15 @@ import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.apiserver.security.authn.UserInfo;
-import org.nakhoda.apiserver.security.authz.RbacPolicy;
+import org.nakhoda.apiserver.security.authz.CompiledRbacPolicy;
 import org.nakhoda.apiserver.security.authz.RbacRule;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Everything that untrusted callers get beyond Kubernetes' default roles. A new grant must be added here on purpose. */
 class DefaultPermissionsTest {
-    private static final RbacPolicy KUBERNETES = policy(DefaultRoles.all().stream());
-    private static final RbacPolicy OURS = policy(Stream.of(
+    private static final CompiledRbacPolicy KUBERNETES = policy(DefaultRoles.all().stream());
+    private static final CompiledRbacPolicy OURS = policy(Stream.of(
                     DefaultRoles.all(),
                     ComponentRoles.roles(),
                     ComponentRoles.bindings(),
@@ -33,17 +33,17 @@ class DefaultPermissionsTest {
                     ControllerRoles.bindings())
             .flatMap(List::stream));
 
-    private static RbacPolicy policy(Stream<ObjectNode> objects) {
+    private static CompiledRbacPolicy policy(Stream<ObjectNode> objects) {
         Map<ResourceKey, JsonNode> byKey = new HashMap<>();
         objects.forEach(object -> byKey.put(
                 new ResourceKey(
                         new GroupResource(
-                                RbacPolicy.GROUP,
+                                CompiledRbacPolicy.GROUP,
                                 JsonTreeAccessors.text(object, "kind").toLowerCase(Locale.ROOT) + "s"),
                         JsonTreeAccessors.text(object, "metadata", "namespace"),
                         JsonTreeAccessors.text(object, "metadata", "name")),
                 object));
-        return new RbacPolicy(byKey);
+        return new CompiledRbacPolicy(byKey);
     }
 
     /** One line for each resource or path of a rule that Kubernetes' rules do not cover. */
@@ -66,7 +66,7 @@ class DefaultPermissionsTest {
         return beyond(OURS.rulesOf(user, "kube-system"), KUBERNETES.rulesOf(user, "kube-system"));
     }
 
-    private static List<RbacRule> role(RbacPolicy policy, String name) {
+    private static List<RbacRule> role(CompiledRbacPolicy policy, String name) {
         return policy.role(Json.object().put("kind", "ClusterRole").put("name", name), "")
                 .orElseThrow();
     }

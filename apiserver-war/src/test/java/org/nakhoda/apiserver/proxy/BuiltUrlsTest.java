@@ -68,7 +68,7 @@ class BuiltUrlsTest {
                     new byte[0],
                     new Credentials(null, null),
                     null);
-            PodTarget pod = new PodTarget("own", "p", "n", "Running", List.of(container), List.of());
+            ResolvedPodTarget pod = new ResolvedPodTarget("own", "p", "n", "Running", List.of(container), List.of());
 
             URI uri = agent.uri(StreamKind.EXEC.agentPath(pod, request));
 

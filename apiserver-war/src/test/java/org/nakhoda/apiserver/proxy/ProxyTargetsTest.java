@@ -15,7 +15,7 @@ import org.nakhoda.apiserver.memory.MemoryStore;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.security.authn.Authenticator.Credentials;
 
-/** Where the proxy would connect. A {@link ProxyRoute} is only a plan: nothing here opens a connection. */
+/** Where the proxy would connect. A {@link ProxyDestination} is only a plan: nothing here opens a connection. */
 class ProxyTargetsTest {
     private static final ApiRequest REQUEST =
             new ApiRequest("GET", List.of("proxy"), Map.of(), Map.of(), new byte[0], new Credentials(null, null), null);
@@ -49,7 +49,7 @@ class ProxyTargetsTest {
                 .servers();
     }
 
-    private ProxyRoute ofNode(String target) {
+    private ProxyDestination ofNode(String target) {
         return new NodeProxy(store, null, RELAY, IpAddress.parse("192.0.2.1")).passage(REQUEST, target, List.of());
     }
 

@@ -198,7 +198,7 @@ class StreamingHttpProxyTest {
     void where_one_server_cannot_be_reached_the_next_is_asked() throws Exception {
         int closed = FreePorts.on("127.0.0.1");
         ApiRequest request = request("POST", "hello", "in");
-        ProxyRoute passage = relay.passage(
+        ProxyDestination passage = relay.passage(
                 request,
                 "http",
                 List.of(
@@ -212,7 +212,7 @@ class StreamingHttpProxyTest {
     @Test
     void a_server_that_must_not_redirect_is_a_bad_gateway() {
         ApiRequest request = request("GET", "", "moved");
-        ProxyRoute free = relay.passage(
+        ProxyDestination free = relay.passage(
                 request,
                 "http",
                 List.of(new Endpoint("127.0.0.1", pod.getAddress().getPort())),
@@ -220,7 +220,7 @@ class StreamingHttpProxyTest {
 
         ApiResponse answer = StreamingHttpProxy.pass(
                 request,
-                new ProxyRoute(
+                new ProxyDestination(
                         free.client(),
                         free.dialer(),
                         free.scheme(),

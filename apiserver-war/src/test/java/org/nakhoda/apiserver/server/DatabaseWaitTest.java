@@ -17,7 +17,7 @@ import org.nakhoda.config.settings.Settings;
 /** A master that finds no database waits for one, as long as it takes. */
 @Timeout(120)
 class DatabaseWaitTest {
-    private final Master master = new Master();
+    private final ApiServerLifecycle master = new ApiServerLifecycle();
     private Path data;
 
     @BeforeEach

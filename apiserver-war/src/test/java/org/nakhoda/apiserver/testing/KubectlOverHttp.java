@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.ApiResponse.Body;
-import org.nakhoda.apiserver.request.Impersonation;
+import org.nakhoda.apiserver.request.ImpersonationHeaders;
 import org.nakhoda.apiserver.request.UriDecoder;
 import org.nakhoda.apiserver.security.authn.Authenticator.Credentials;
 import org.nakhoda.apiserver.security.authn.UserInfo;
@@ -64,7 +64,7 @@ public final class KubectlOverHttp implements AutoCloseable {
                 .forEach((name, values) -> headers.put(name.toLowerCase(Locale.ROOT), String.join(",", values)));
         Map<String, List<String>> impersonation = new HashMap<>();
         exchange.getRequestHeaders().forEach((name, values) -> {
-            if (Impersonation.claimed(name)) {
+            if (ImpersonationHeaders.claimed(name)) {
                 impersonation.put(name, values);
             }
         });
@@ -75,7 +75,7 @@ public final class KubectlOverHttp implements AutoCloseable {
                         UriDecoder.query(exchange.getRequestURI().getRawQuery()),
                         headers,
                         exchange.getRequestBody().readAllBytes(),
-                        new Credentials(null, null, Impersonation.wanted(impersonation)),
+                        new Credentials(null, null, ImpersonationHeaders.wanted(impersonation)),
                         ADMIN));
         ByteArrayOutputStream body = new ByteArrayOutputStream();
         if (response.body() instanceof Body.Streamed streamed) {

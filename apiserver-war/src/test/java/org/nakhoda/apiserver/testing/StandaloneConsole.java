@@ -12,14 +12,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import org.nakhoda.apiserver.console.Console;
-import org.nakhoda.apiserver.console.CredentialChecks;
+import org.nakhoda.apiserver.console.ConsoleBackend;
+import org.nakhoda.apiserver.console.LoginCredentialChecks;
 import org.nakhoda.apiserver.console.session.SessionCipher;
 import org.nakhoda.apiserver.request.ApiHandler;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.ApiRouter;
-import org.nakhoda.apiserver.security.audit.AuditLog;
+import org.nakhoda.apiserver.security.audit.AuditSubsystem;
 import org.nakhoda.apiserver.security.authn.Authenticator;
 import org.nakhoda.apiserver.security.authn.AuthenticatorChain;
 import org.nakhoda.apiserver.security.authn.ClientCertificateAuthenticator;
@@ -32,7 +32,7 @@ import org.nakhoda.config.settings.Settings;
 
 /** A console before the {@link SharedApiServer}, with settings and a clock of its own: as on another master, or after a restart. */
 public final class StandaloneConsole implements ApiHandler, InstantSource, AutoCloseable {
-    public final Console console;
+    public final ConsoleBackend console;
 
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private final ApiRouter router;
@@ -55,20 +55,20 @@ public final class StandaloneConsole implements ApiHandler, InstantSource, AutoC
             ways.add(tokens);
             flow = Optional.of(new AuthorizationCodeFlow(provider, tokens));
         }
-        console = new Console(
-                new Console.Server(
+        console = new ConsoleBackend(
+                new ConsoleBackend.Server(
                         behind,
                         SharedApiServer.server(),
                         SharedApiServer.server().store(),
                         new AuthorizerChain(List.of()),
-                        AuditLog.of(Settings.of(all).audit(), Runnable::run, Clock.systemUTC()),
+                        AuditSubsystem.of(Settings.of(all).audit(), Runnable::run, Clock.systemUTC()),
                         this,
                         // so that a use is written down when its request has been answered
                         Runnable::run,
                         timer),
                 settings,
                 new SessionCipher(SharedApiServer.pki().resolve("sa.key")),
-                new CredentialChecks(new AuthenticatorChain(ways), flow, certificate -> false));
+                new LoginCredentialChecks(new AuthenticatorChain(ways), flow, certificate -> false));
         router = TestRouters.with(console);
     }
 

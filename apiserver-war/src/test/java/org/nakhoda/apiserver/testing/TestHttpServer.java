@@ -11,14 +11,14 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import javax.net.ssl.SSLContext;
 import org.nakhoda.apiserver.proxy.TestPki;
-import org.nakhoda.apiserver.transport.http.HttpApi;
+import org.nakhoda.apiserver.transport.http.HttpToApiAdapter;
 import org.nakhoda.apiserver.transport.netty.NettyHttpServer;
 import org.nakhoda.apiserver.transport.netty.ServerTlsContext;
 import org.nakhoda.apiserver.transport.netty.TransportLimits;
 
 /** A port of the {@link SharedApiServer}, and the clients that reach it. */
 public final class TestHttpServer implements AutoCloseable {
-    private static final HttpApi API = new HttpApi(SharedApiServer.server());
+    private static final HttpToApiAdapter API = new HttpToApiAdapter(SharedApiServer.server());
 
     /** Of an account that may do everything. */
     public static final String TOKEN = token();

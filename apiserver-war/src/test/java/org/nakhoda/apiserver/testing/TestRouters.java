@@ -9,9 +9,9 @@ import java.util.stream.Stream;
 import org.nakhoda.apiserver.jaxrs.JerseyRuntime;
 import org.nakhoda.apiserver.request.ApiHandler;
 import org.nakhoda.apiserver.request.ApiRouter;
-import org.nakhoda.apiserver.routing.Endpoints;
 import org.nakhoda.apiserver.routing.FilterServices;
 import org.nakhoda.apiserver.routing.JaxRsRuntime;
+import org.nakhoda.apiserver.routing.ResourceServices;
 import org.nakhoda.apiserver.security.authn.Authenticator.Credentials;
 import org.nakhoda.apiserver.security.authn.UserInfo;
 import org.nakhoda.apiserver.security.authz.Authorizer;
@@ -26,7 +26,7 @@ public final class TestRouters {
 
     private TestRouters() {}
 
-    /** @param replacements components of {@link Endpoints} or {@link FilterServices}, recognized by their types */
+    /** @param replacements components of {@link ResourceServices} or {@link FilterServices}, recognized by their types */
     public static ApiRouter with(Object... replacements) {
         ApiServer server = SharedApiServer.server();
         return JAX_RS.deploy(

@@ -1,9 +1,9 @@
 package org.nakhoda.apiserver.admission.podsecurity;
 
-import static org.nakhoda.apiserver.admission.podsecurity.CheckedPod.plural;
-import static org.nakhoda.apiserver.admission.podsecurity.CheckedPod.quoted;
-import static org.nakhoda.apiserver.admission.podsecurity.CheckedPod.securityContext;
-import static org.nakhoda.apiserver.admission.podsecurity.CheckedPod.setters;
+import static org.nakhoda.apiserver.admission.podsecurity.PodUnderCheck.plural;
+import static org.nakhoda.apiserver.admission.podsecurity.PodUnderCheck.quoted;
+import static org.nakhoda.apiserver.admission.podsecurity.PodUnderCheck.securityContext;
+import static org.nakhoda.apiserver.admission.podsecurity.PodUnderCheck.setters;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +21,7 @@ final class AppArmorCheck {
 
     private AppArmorCheck() {}
 
-    static Optional<Violation> test(CheckedPod pod) {
+    static Optional<Violation> test(PodUnderCheck pod) {
         Set<String> types = new TreeSet<>();
         boolean itself = forbidden(pod.securityContext(), types);
         List<String> containers = pod.containersThat(container -> forbidden(securityContext(container), types));

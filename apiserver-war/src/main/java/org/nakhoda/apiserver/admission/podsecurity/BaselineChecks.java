@@ -1,10 +1,10 @@
 package org.nakhoda.apiserver.admission.podsecurity;
 
-import static org.nakhoda.apiserver.admission.podsecurity.CheckedPod.named;
-import static org.nakhoda.apiserver.admission.podsecurity.CheckedPod.plural;
-import static org.nakhoda.apiserver.admission.podsecurity.CheckedPod.quoted;
-import static org.nakhoda.apiserver.admission.podsecurity.CheckedPod.securityContext;
-import static org.nakhoda.apiserver.admission.podsecurity.CheckedPod.setters;
+import static org.nakhoda.apiserver.admission.podsecurity.PodUnderCheck.named;
+import static org.nakhoda.apiserver.admission.podsecurity.PodUnderCheck.plural;
+import static org.nakhoda.apiserver.admission.podsecurity.PodUnderCheck.quoted;
+import static org.nakhoda.apiserver.admission.podsecurity.PodUnderCheck.securityContext;
+import static org.nakhoda.apiserver.admission.podsecurity.PodUnderCheck.setters;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -56,13 +56,13 @@ final class BaselineChecks {
 
     private BaselineChecks() {}
 
-    private static Optional<Violation> capabilities(CheckedPod pod) {
+    private static Optional<Violation> capabilities(PodUnderCheck pod) {
         return capabilities(pod, CAPABILITIES::contains)
                 .map(detail -> new Violation("non-default capabilities", detail));
     }
 
     /** Who adds capabilities that are not allowed; empty if nobody does. */
-    static Optional<String> capabilities(CheckedPod pod, Predicate<String> allowed) {
+    static Optional<String> capabilities(PodUnderCheck pod, Predicate<String> allowed) {
         Set<String> forbidden = new TreeSet<>();
         List<String> containers = pod.containersThat(container -> {
             boolean bad = false;
@@ -82,7 +82,7 @@ final class BaselineChecks {
                         + " in securityContext.capabilities.add");
     }
 
-    private static Optional<Violation> hostNamespaces(CheckedPod pod) {
+    private static Optional<Violation> hostNamespaces(PodUnderCheck pod) {
         List<String> shared = new ArrayList<>();
         for (String field : List.of("hostNetwork", "hostPID", "hostIPC")) {
             if (JsonTreeAccessors.flag(pod.spec(), field)) {
@@ -94,7 +94,7 @@ final class BaselineChecks {
                 : Optional.of(new Violation("host namespaces", String.join(", ", shared)));
     }
 
-    private static Optional<Violation> hostPathVolumes(CheckedPod pod) {
+    private static Optional<Violation> hostPathVolumes(PodUnderCheck pod) {
         List<String> volumes = new ArrayList<>();
         for (ObjectNode volume : JsonTreeAccessors.objects(pod.spec(), "volumes")) {
             if (volume.path("hostPath").isObject()) {
@@ -106,7 +106,7 @@ final class BaselineChecks {
                 : Optional.of(new Violation("hostPath volumes", plural("volume", volumes) + " " + quoted(volumes)));
     }
 
-    private static Optional<Violation> hostPorts(CheckedPod pod) {
+    private static Optional<Violation> hostPorts(PodUnderCheck pod) {
         Set<String> ports = new TreeSet<>();
         List<String> containers = pod.containersThat(container -> {
             boolean bad = false;
@@ -126,7 +126,7 @@ final class BaselineChecks {
                                 + " " + String.join(", ", ports)));
     }
 
-    private static Optional<Violation> hostsOfProbes(CheckedPod pod) {
+    private static Optional<Violation> hostsOfProbes(PodUnderCheck pod) {
         Set<String> hosts = new TreeSet<>();
         Set<String> containers = new TreeSet<>();
         for (ObjectNode container : pod.containers()) {
@@ -154,7 +154,7 @@ final class BaselineChecks {
                                 + plural("probe or lifecycle host", hosts) + " " + quoted(hosts)));
     }
 
-    private static Optional<Violation> privileged(CheckedPod pod) {
+    private static Optional<Violation> privileged(PodUnderCheck pod) {
         List<String> containers =
                 pod.containersThat(container -> JsonTreeAccessors.flag(securityContext(container), "privileged"));
         return containers.isEmpty()
@@ -163,7 +163,7 @@ final class BaselineChecks {
                         "privileged", named(containers) + " must not set securityContext.privileged=true"));
     }
 
-    static Optional<Violation> procMount(CheckedPod pod) {
+    static Optional<Violation> procMount(PodUnderCheck pod) {
         Set<String> types = new TreeSet<>();
         List<String> containers = pod.containersThat(container -> {
             String type = JsonTreeAccessors.text(securityContext(container), "procMount");
@@ -180,7 +180,7 @@ final class BaselineChecks {
                         named(containers) + " must not set securityContext.procMount to " + quoted(types)));
     }
 
-    private static Optional<Violation> sysctls(CheckedPod pod, int minor) {
+    private static Optional<Violation> sysctls(PodUnderCheck pod, int minor) {
         List<String> forbidden = new ArrayList<>();
         for (JsonNode sysctl : pod.securityContext().path("sysctls")) {
             String name = JsonTreeAccessors.text(sysctl, "name");
@@ -211,7 +211,7 @@ final class BaselineChecks {
         };
     }
 
-    private static Optional<Violation> hostProcess(CheckedPod pod) {
+    private static Optional<Violation> hostProcess(PodUnderCheck pod) {
         boolean itself = hostProcess(pod.securityContext());
         List<String> containers = pod.containersThat(container -> hostProcess(securityContext(container)));
         return itself || !containers.isEmpty()

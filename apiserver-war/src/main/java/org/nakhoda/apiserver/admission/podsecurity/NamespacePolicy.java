@@ -14,9 +14,16 @@ import tools.jackson.databind.node.JsonNodeFactory;
  * What a namespace's labels say: what is refused, what is noted for auditors, what the writer is warned of. A label that
  * cannot be read refuses most and warns of nothing.
  */
-record NamespacePolicy(LevelVersion enforce, LevelVersion audit, LevelVersion warn, List<StatusCause> faults) {
-    static final NamespacePolicy NONE =
-            new NamespacePolicy(LevelVersion.PRIVILEGED, LevelVersion.PRIVILEGED, LevelVersion.PRIVILEGED, List.of());
+record NamespacePolicy(
+        VersionedSecurityLevel enforce,
+        VersionedSecurityLevel audit,
+        VersionedSecurityLevel warn,
+        List<StatusCause> faults) {
+    static final NamespacePolicy NONE = new NamespacePolicy(
+            VersionedSecurityLevel.PRIVILEGED,
+            VersionedSecurityLevel.PRIVILEGED,
+            VersionedSecurityLevel.PRIVILEGED,
+            List.of());
 
     static final String PREFIX = "pod-security.kubernetes.io/";
     private static final FieldPath LABELS = FieldPath.of("metadata").child("labels");
@@ -34,16 +41,16 @@ record NamespacePolicy(LevelVersion enforce, LevelVersion audit, LevelVersion wa
             return NONE;
         }
         List<StatusCause> faults = new ArrayList<>();
-        LevelVersion enforce = mode(labels, "enforce", PodSecurityLevel.RESTRICTED, faults);
+        VersionedSecurityLevel enforce = mode(labels, "enforce", PodSecurityLevel.RESTRICTED, faults);
         boolean readable = faults.isEmpty();
-        LevelVersion audit = mode(labels, "audit", PodSecurityLevel.PRIVILEGED, faults);
-        LevelVersion warn = mode(labels, "warn", PodSecurityLevel.PRIVILEGED, faults);
+        VersionedSecurityLevel audit = mode(labels, "audit", PodSecurityLevel.PRIVILEGED, faults);
+        VersionedSecurityLevel warn = mode(labels, "warn", PodSecurityLevel.PRIVILEGED, faults);
         return new NamespacePolicy(enforce, audit, readable ? followed(labels, "warn", warn, enforce) : warn, faults);
     }
 
-    private static LevelVersion mode(
+    private static VersionedSecurityLevel mode(
             Map<String, String> labels, String mode, PodSecurityLevel ifUnreadable, List<StatusCause> faults) {
-        LevelVersion found = LevelVersion.PRIVILEGED;
+        VersionedSecurityLevel found = VersionedSecurityLevel.PRIVILEGED;
         String level = labels.get(PREFIX + mode);
         if (level != null) {
             Optional<PodSecurityLevel> parsed = PodSecurityLevel.of(level);
@@ -54,11 +61,11 @@ record NamespacePolicy(LevelVersion enforce, LevelVersion audit, LevelVersion wa
         }
         String version = labels.get(PREFIX + mode + "-version");
         if (version != null) {
-            OptionalInt parsed = LevelVersion.version(version);
+            OptionalInt parsed = VersionedSecurityLevel.version(version);
             if (parsed.isEmpty()) {
                 fault(PREFIX + mode + "-version", version, "must be \"latest\" or \"v1.x\"", faults);
             }
-            found = found.withMinor(parsed.orElse(LevelVersion.LATEST));
+            found = found.withMinor(parsed.orElse(VersionedSecurityLevel.LATEST));
         }
         return found;
     }
@@ -70,12 +77,12 @@ record NamespacePolicy(LevelVersion enforce, LevelVersion audit, LevelVersion wa
     }
 
     /** Who is not told otherwise is warned of what would be refused: writers of workloads would not see it else. */
-    private static LevelVersion followed(
-            Map<String, String> labels, String mode, LevelVersion stated, LevelVersion enforce) {
+    private static VersionedSecurityLevel followed(
+            Map<String, String> labels, String mode, VersionedSecurityLevel stated, VersionedSecurityLevel enforce) {
         if (labels.containsKey(PREFIX + mode) || enforce.level().compareTo(stated.level()) <= 0) {
             return stated;
         }
-        LevelVersion followed = stated.withLevel(enforce.level());
+        VersionedSecurityLevel followed = stated.withLevel(enforce.level());
         return labels.containsKey(PREFIX + mode + "-version") ? followed : followed.withMinor(enforce.minor());
     }
 }

@@ -89,7 +89,7 @@ public final class PodSecurity implements AdmissionPlugin {
         } else if (!policy.warn().checksNothing() || audits(request, policy)) {
             JsonNode template = request.object().at(TEMPLATES.get(request.type().resource()));
             if (template.isObject()) {
-                CheckedPod pod = CheckedPod.of(template);
+                PodUnderCheck pod = PodUnderCheck.of(template);
                 audit(request, policy, pod);
                 warn(request, policy, pod);
             }
@@ -104,7 +104,7 @@ public final class PodSecurity implements AdmissionPlugin {
         if (request.operation() == Operation.UPDATE && !significant(request.object(), request.old())) {
             return;
         }
-        CheckedPod pod = CheckedPod.of(request.object());
+        PodUnderCheck pod = PodUnderCheck.of(request.object());
         noteEnforced(request, policy);
         audit(request, policy, pod);
         Optional<Violations> violations = policy.enforce().violations(pod);
@@ -130,7 +130,7 @@ public final class PodSecurity implements AdmissionPlugin {
         return !policy.audit().checksNothing() && request.context().audit().kept();
     }
 
-    private static void audit(AdmissionRequest request, NamespacePolicy policy, CheckedPod pod) {
+    private static void audit(AdmissionRequest request, NamespacePolicy policy, PodUnderCheck pod) {
         if (audits(request, policy)) {
             AuditTrail trail = request.context().audit();
             objection(policy.audit(), pod)
@@ -138,12 +138,12 @@ public final class PodSecurity implements AdmissionPlugin {
         }
     }
 
-    private static Optional<String> objection(LevelVersion standard, CheckedPod pod) {
+    private static Optional<String> objection(VersionedSecurityLevel standard, PodUnderCheck pod) {
         return standard.violations(pod)
                 .map(violations -> "would violate PodSecurity \"" + standard + "\": " + violations.details());
     }
 
-    private static void warn(AdmissionRequest request, NamespacePolicy policy, CheckedPod pod) {
+    private static void warn(AdmissionRequest request, NamespacePolicy policy, PodUnderCheck pod) {
         objection(policy.warn(), pod).ifPresent(text -> say(request, text));
     }
 
@@ -196,7 +196,7 @@ public final class PodSecurity implements AdmissionPlugin {
         if (!policy.faults().isEmpty() && !policy.faults().equals(before.faults())) {
             throw ApiException.invalid("", "Namespace", request.name(), policy.faults());
         }
-        LevelVersion enforce = policy.enforce();
+        VersionedSecurityLevel enforce = policy.enforce();
         boolean stricter = !enforce.equals(before.enforce())
                 && !enforce.checksNothing()
                 && !(enforce.minor() == before.enforce().minor()
@@ -217,12 +217,12 @@ public final class PodSecurity implements AdmissionPlugin {
     }
 
     /** The pods that a stricter namespace would refuse now, those of one fault together. */
-    private void tellOfPods(AdmissionRequest request, LevelVersion enforce) {
+    private void tellOfPods(AdmissionRequest request, VersionedSecurityLevel enforce) {
         List<StoredObject> pods = store.list(PODS, request.name()).objects();
         Map<String, Integer> counts = new HashMap<>();
         Map<String, String> first = new HashMap<>();
         for (StoredObject stored : pods.subList(0, Math.min(MOST_PODS, pods.size()))) {
-            enforce.violations(CheckedPod.of(Json.parse(stored.json()))).ifPresent(violations -> {
+            enforce.violations(PodUnderCheck.of(Json.parse(stored.json()))).ifPresent(violations -> {
                 counts.merge(violations.reasons(), 1, Integer::sum);
                 first.putIfAbsent(violations.reasons(), stored.key().name());
             });

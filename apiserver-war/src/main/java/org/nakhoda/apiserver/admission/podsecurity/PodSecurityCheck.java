@@ -11,8 +11,8 @@ import org.nakhoda.apiserver.admission.podsecurity.Violations.Violation;
  * @param since the minor version from which on the rule reads so; an earlier form of the same id holds before
  * @param instead of which rules of the standard below this one stands
  */
-record PodSecurityCheck(String id, int since, Set<String> instead, Function<CheckedPod, Optional<Violation>> test) {
-    static PodSecurityCheck since(int minor, String id, Function<CheckedPod, Optional<Violation>> test) {
+record PodSecurityCheck(String id, int since, Set<String> instead, Function<PodUnderCheck, Optional<Violation>> test) {
+    static PodSecurityCheck since(int minor, String id, Function<PodUnderCheck, Optional<Violation>> test) {
         return new PodSecurityCheck(id, minor, Set.of(), test);
     }
 

@@ -13,7 +13,7 @@ import org.nakhoda.apiserver.admission.podsecurity.Violations.Violation;
 final class PodSecurityChecks {
     private PodSecurityChecks() {}
 
-    static Optional<Violations> violations(LevelVersion standard, CheckedPod pod) {
+    static Optional<Violations> violations(VersionedSecurityLevel standard, PodUnderCheck pod) {
         if (standard.checksNothing()) {
             return Optional.empty();
         }
@@ -24,7 +24,7 @@ final class PodSecurityChecks {
         return violations.isEmpty() ? Optional.empty() : Optional.of(new Violations(violations));
     }
 
-    private static List<PodSecurityCheck> of(LevelVersion standard) {
+    private static List<PodSecurityCheck> of(VersionedSecurityLevel standard) {
         List<PodSecurityCheck> baseline = at(standard.minor(), BaselineChecks.ALL);
         if (standard.level() == PodSecurityLevel.BASELINE) {
             return baseline;

@@ -1,10 +1,10 @@
 package org.nakhoda.apiserver.admission.podsecurity;
 
-import static org.nakhoda.apiserver.admission.podsecurity.CheckedPod.named;
-import static org.nakhoda.apiserver.admission.podsecurity.CheckedPod.plural;
-import static org.nakhoda.apiserver.admission.podsecurity.CheckedPod.quoted;
-import static org.nakhoda.apiserver.admission.podsecurity.CheckedPod.securityContext;
-import static org.nakhoda.apiserver.admission.podsecurity.CheckedPod.setters;
+import static org.nakhoda.apiserver.admission.podsecurity.PodUnderCheck.named;
+import static org.nakhoda.apiserver.admission.podsecurity.PodUnderCheck.plural;
+import static org.nakhoda.apiserver.admission.podsecurity.PodUnderCheck.quoted;
+import static org.nakhoda.apiserver.admission.podsecurity.PodUnderCheck.securityContext;
+import static org.nakhoda.apiserver.admission.podsecurity.PodUnderCheck.setters;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -60,7 +60,7 @@ final class RestrictedChecks {
 
     private RestrictedChecks() {}
 
-    private static Optional<Violation> allowPrivilegeEscalation(CheckedPod pod) {
+    private static Optional<Violation> allowPrivilegeEscalation(PodUnderCheck pod) {
         List<String> containers = pod.containersThat(container ->
                 securityContext(container).path("allowPrivilegeEscalation").asBoolean(true));
         return containers.isEmpty()
@@ -70,7 +70,7 @@ final class RestrictedChecks {
                         named(containers) + " must set securityContext.allowPrivilegeEscalation=false"));
     }
 
-    private static Optional<Violation> capabilities(CheckedPod pod) {
+    private static Optional<Violation> capabilities(PodUnderCheck pod) {
         List<String> keeping = pod.containersThat(container -> {
             for (JsonNode dropped :
                     securityContext(container).path("capabilities").path("drop")) {
@@ -90,7 +90,7 @@ final class RestrictedChecks {
                 : Optional.of(new Violation("unrestricted capabilities", String.join("; ", details)));
     }
 
-    private static Optional<Violation> volumes(CheckedPod pod) {
+    private static Optional<Violation> volumes(PodUnderCheck pod) {
         List<String> names = new ArrayList<>();
         Set<String> types = new TreeSet<>();
         for (ObjectNode volume : JsonTreeAccessors.objects(pod.spec(), "volumes")) {
@@ -121,7 +121,7 @@ final class RestrictedChecks {
         return type;
     }
 
-    private static Optional<Violation> runAsNonRoot(CheckedPod pod) {
+    private static Optional<Violation> runAsNonRoot(PodUnderCheck pod) {
         JsonNode own = pod.securityContext().path("runAsNonRoot");
         boolean itself = own.isBoolean() && !own.asBoolean();
         List<String> explicit = pod.containersThat(container -> {
@@ -144,7 +144,7 @@ final class RestrictedChecks {
                         "pod or " + named(silent) + " must set securityContext.runAsNonRoot=true"));
     }
 
-    private static Optional<Violation> runAsUser(CheckedPod pod) {
+    private static Optional<Violation> runAsUser(PodUnderCheck pod) {
         boolean itself = root(pod.securityContext());
         List<String> containers = pod.containersThat(container -> root(securityContext(container)));
         return itself || !containers.isEmpty()

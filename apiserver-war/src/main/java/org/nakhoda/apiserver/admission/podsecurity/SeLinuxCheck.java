@@ -1,9 +1,9 @@
 package org.nakhoda.apiserver.admission.podsecurity;
 
-import static org.nakhoda.apiserver.admission.podsecurity.CheckedPod.plural;
-import static org.nakhoda.apiserver.admission.podsecurity.CheckedPod.quoted;
-import static org.nakhoda.apiserver.admission.podsecurity.CheckedPod.securityContext;
-import static org.nakhoda.apiserver.admission.podsecurity.CheckedPod.setters;
+import static org.nakhoda.apiserver.admission.podsecurity.PodUnderCheck.plural;
+import static org.nakhoda.apiserver.admission.podsecurity.PodUnderCheck.quoted;
+import static org.nakhoda.apiserver.admission.podsecurity.PodUnderCheck.securityContext;
+import static org.nakhoda.apiserver.admission.podsecurity.PodUnderCheck.setters;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -29,11 +29,11 @@ final class SeLinuxCheck {
     }
 
     /** @param engines whether containers may run container engines */
-    static Optional<Violation> test(CheckedPod pod, boolean engines) {
+    static Optional<Violation> test(PodUnderCheck pod, boolean engines) {
         return new SeLinuxCheck(engines).violation(pod);
     }
 
-    private Optional<Violation> violation(CheckedPod pod) {
+    private Optional<Violation> violation(PodUnderCheck pod) {
         boolean itself = forbidden(pod.securityContext());
         List<String> containers = pod.containersThat(container -> forbidden(securityContext(container)));
         if (!itself && containers.isEmpty()) {

@@ -1,10 +1,10 @@
 package org.nakhoda.apiserver.admission.podsecurity;
 
-import static org.nakhoda.apiserver.admission.podsecurity.CheckedPod.named;
-import static org.nakhoda.apiserver.admission.podsecurity.CheckedPod.plural;
-import static org.nakhoda.apiserver.admission.podsecurity.CheckedPod.quoted;
-import static org.nakhoda.apiserver.admission.podsecurity.CheckedPod.securityContext;
-import static org.nakhoda.apiserver.admission.podsecurity.CheckedPod.setters;
+import static org.nakhoda.apiserver.admission.podsecurity.PodUnderCheck.named;
+import static org.nakhoda.apiserver.admission.podsecurity.PodUnderCheck.plural;
+import static org.nakhoda.apiserver.admission.podsecurity.PodUnderCheck.quoted;
+import static org.nakhoda.apiserver.admission.podsecurity.PodUnderCheck.securityContext;
+import static org.nakhoda.apiserver.admission.podsecurity.PodUnderCheck.setters;
 
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +25,7 @@ final class SeccompChecks {
     private SeccompChecks() {}
 
     /** Before there were fields for it. */
-    static Optional<Violation> annotations(CheckedPod pod) {
+    static Optional<Violation> annotations(PodUnderCheck pod) {
         JsonNode annotations = pod.metadata().path("annotations");
         Set<String> forbidden = new TreeSet<>();
         note(annotations, POD, forbidden);
@@ -47,7 +47,7 @@ final class SeccompChecks {
         }
     }
 
-    static Optional<Violation> baseline(CheckedPod pod) {
+    static Optional<Violation> baseline(PodUnderCheck pod) {
         Set<String> types = new TreeSet<>();
         boolean itself = forbidden(pod.securityContext(), types);
         List<String> containers = pod.containersThat(container -> forbidden(securityContext(container), types));
@@ -59,7 +59,7 @@ final class SeccompChecks {
                 : Optional.empty();
     }
 
-    static Optional<Violation> restricted(CheckedPod pod) {
+    static Optional<Violation> restricted(PodUnderCheck pod) {
         Optional<Violation> explicit = baseline(pod);
         if (explicit.isPresent()) {
             return explicit;

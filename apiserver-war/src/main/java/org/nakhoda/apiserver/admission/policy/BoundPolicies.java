@@ -11,7 +11,7 @@ import org.nakhoda.api.catalogue.Catalogue;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.apiserver.admission.AdmissionPlugin.AdmissionRequest;
-import org.nakhoda.apiserver.admission.CachedStoreView;
+import org.nakhoda.apiserver.admission.StoreDerivedCache;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.StoredObject;
 import tools.jackson.databind.JsonNode;
@@ -42,7 +42,7 @@ final class BoundPolicies<P> {
     private final ClusterStore store;
     private final Catalogue catalogue;
     private final Function<JsonNode, P> compiler;
-    private final CachedStoreView<List<Bound<P>>> view;
+    private final StoreDerivedCache<List<Bound<P>>> view;
     private volatile Map<String, AdmissionPolicy<P>> known = Map.of();
 
     /** A policy with its bindings, of which there is at least one. */
@@ -57,7 +57,7 @@ final class BoundPolicies<P> {
         this.store = store;
         this.catalogue = catalogue;
         this.compiler = compiler;
-        this.view = new CachedStoreView<>(
+        this.view = new StoreDerivedCache<>(
                 store, List.of(new GroupResource(GROUP, bindings), new GroupResource(GROUP, policies)), this::read);
     }
 

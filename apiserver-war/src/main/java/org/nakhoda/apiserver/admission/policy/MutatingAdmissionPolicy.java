@@ -11,8 +11,8 @@ import org.nakhoda.api.cel.PolicyActivation;
 import org.nakhoda.apiserver.admission.AdmissionAttributes;
 import org.nakhoda.apiserver.admission.AdmissionObserver;
 import org.nakhoda.apiserver.admission.AdmissionPlugin;
-import org.nakhoda.apiserver.admission.MutatedObject;
-import org.nakhoda.apiserver.admission.Reinvocation;
+import org.nakhoda.apiserver.admission.MutationResultApplier;
+import org.nakhoda.apiserver.admission.ReinvocationTracker;
 import org.nakhoda.apiserver.admission.policy.MutatingPolicyEvaluator.Mutation;
 import org.nakhoda.apiserver.admission.policy.MutatingPolicyEvaluator.MutationFault;
 import org.nakhoda.apiserver.admission.policy.PolicyParameterResolver.ConfigurationFault;
@@ -66,7 +66,7 @@ public final class MutatingAdmissionPolicy implements AdmissionPlugin {
     /** One request's way through the policies. */
     private final class Run {
         private final AdmissionRequest request;
-        private final Reinvocation.Calls calls;
+        private final ReinvocationTracker.Calls calls;
         private final List<String> faults = new ArrayList<>(0);
         private JsonNode namespace;
 
@@ -81,7 +81,7 @@ public final class MutatingAdmissionPolicy implements AdmissionPlugin {
             }
             calls.end(request.object());
             if (!faults.isEmpty()) {
-                throw PolicyDenial.mutating(request, faults);
+                throw PolicyDenialErrors.mutating(request, faults);
             }
         }
 
@@ -176,10 +176,10 @@ public final class MutatingAdmissionPolicy implements AdmissionPlugin {
             ObjectNode object = AdmissionAttributes.seen(request, request.object(), seen);
             ObjectNode changed = mutation.apply(object, request.wholeObject() ? seen.schema() : null, activation);
             try {
-                if (MutatedObject.adopt(request, changed, seen, clock.instant())) {
+                if (MutationResultApplier.adopt(request, changed, seen, clock.instant())) {
                     calls.objectChanged();
                 }
-            } catch (MutatedObject.FaultyException e) {
+            } catch (MutationResultApplier.FaultyException e) {
                 throw new MutationFault("the object is invalid after the mutation: " + e.getMessage());
             }
         }

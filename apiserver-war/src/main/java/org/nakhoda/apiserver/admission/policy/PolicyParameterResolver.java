@@ -11,7 +11,7 @@ import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.selector.LabelSelector;
 import org.nakhoda.apiserver.admission.ObjectKind;
-import org.nakhoda.apiserver.request.representation.StoredShape;
+import org.nakhoda.apiserver.request.representation.StoredToServedConverter;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.StoredObject;
 import tools.jackson.databind.JsonNode;
@@ -94,14 +94,14 @@ final class PolicyParameterResolver {
         String name = JsonTreeAccessors.text(reference, "name");
         if (!name.isEmpty()) {
             return store.get(new ResourceKey(type.storageResource(), namespace, name))
-                    .map(stored -> Arrays.<JsonNode>asList(StoredShape.tree(type, stored.json())))
+                    .map(stored -> Arrays.<JsonNode>asList(StoredToServedConverter.tree(type, stored.json())))
                     .orElse(List.of());
         }
         LabelSelector selector = LabelSelector.fromObject(reference.path("selector"));
         List<JsonNode> found = new ArrayList<>();
         for (StoredObject stored : store.list(type.storageResource(), namespace).objects()) {
             if (selector.matches(stored.labels())) {
-                found.add(StoredShape.tree(type, stored.json()));
+                found.add(StoredToServedConverter.tree(type, stored.json()));
             }
         }
         return found;

@@ -92,7 +92,7 @@ public final class ValidatingAdmissionPolicy implements AdmissionPlugin {
             }
             if (!denials.isEmpty()) {
                 Denial first = denials.get(0);
-                throw PolicyDenial.validating(request, first.text(), first.reason());
+                throw PolicyDenialErrors.validating(request, first.text(), first.reason());
             }
         }
 

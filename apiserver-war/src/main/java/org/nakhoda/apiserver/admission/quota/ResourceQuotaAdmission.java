@@ -8,7 +8,7 @@ import org.nakhoda.api.quota.QuotaEvaluators;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.admission.AdmissionPlugin.AdmissionRequest;
 import org.nakhoda.apiserver.admission.AdmissionPlugin.Operation;
-import org.nakhoda.apiserver.admission.WriteHook;
+import org.nakhoda.apiserver.admission.AllocatingWriteHook;
 import org.nakhoda.apiserver.admission.quota.QuotaCharge.Ruling;
 import org.nakhoda.db.store.ClusterStore;
 
@@ -21,7 +21,7 @@ import org.nakhoda.db.store.ClusterStore;
  * there yet to be counted. It asks by a dry run that changes nothing, which is answered with a conflict; once that is answered
  * well, and as long as the quota is unchanged, whatever is booked can be counted.
  */
-public final class ResourceQuotaAdmission implements WriteHook {
+public final class ResourceQuotaAdmission implements AllocatingWriteHook {
     public static final String NAME = "ResourceQuota";
 
     private final QuotaObjectReader objects;

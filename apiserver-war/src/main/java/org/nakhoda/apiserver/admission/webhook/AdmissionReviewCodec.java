@@ -7,7 +7,7 @@ import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.admission.AdmissionAttributes;
 import org.nakhoda.apiserver.admission.AdmissionPlugin.AdmissionRequest;
 import org.nakhoda.apiserver.admission.AdmissionPlugin.Operation;
-import org.nakhoda.apiserver.admission.webhook.AdmissionWebhooks.Match;
+import org.nakhoda.apiserver.admission.webhook.ConfiguredWebhooks.Match;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;

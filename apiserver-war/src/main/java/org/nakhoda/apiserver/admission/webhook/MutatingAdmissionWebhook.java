@@ -8,10 +8,10 @@ import org.nakhoda.api.patch.JsonPatch;
 import org.nakhoda.api.patch.PatchException;
 import org.nakhoda.apiserver.admission.AdmissionAttributes;
 import org.nakhoda.apiserver.admission.AdmissionPlugin;
-import org.nakhoda.apiserver.admission.MutatedObject;
-import org.nakhoda.apiserver.admission.Reinvocation;
+import org.nakhoda.apiserver.admission.MutationResultApplier;
+import org.nakhoda.apiserver.admission.ReinvocationTracker;
 import org.nakhoda.apiserver.admission.webhook.AdmissionReviewCodec.Answer;
-import org.nakhoda.apiserver.admission.webhook.AdmissionWebhooks.Match;
+import org.nakhoda.apiserver.admission.webhook.ConfiguredWebhooks.Match;
 import org.nakhoda.apiserver.security.authz.Authorizer;
 import org.nakhoda.db.store.ClusterStore;
 import tools.jackson.databind.JsonNode;
@@ -22,13 +22,13 @@ import tools.jackson.databind.node.ObjectNode;
  * mutating steps run once more, and with them the hooks that ask for it.
  */
 public final class MutatingAdmissionWebhook implements AdmissionPlugin {
-    private final AdmissionWebhooks hooks;
+    private final ConfiguredWebhooks hooks;
     private final WebhookCaller caller;
     private final Clock clock;
 
     public MutatingAdmissionWebhook(
             ClusterStore store, Catalogue catalogue, Authorizer authorizer, WebhookCaller caller, Clock clock) {
-        this.hooks = new AdmissionWebhooks(store, catalogue, authorizer, "mutatingwebhookconfigurations");
+        this.hooks = new ConfiguredWebhooks(store, catalogue, authorizer, "mutatingwebhookconfigurations");
         this.caller = caller;
         this.clock = clock;
     }
@@ -53,10 +53,10 @@ public final class MutatingAdmissionWebhook implements AdmissionPlugin {
 
     @Override
     public void mutate(AdmissionRequest request) {
-        Reinvocation.Calls calls = request.context().reinvocation().turn(name(), request.object());
-        List<AdmissionWebhook> all = hooks.current();
+        ReinvocationTracker.Calls calls = request.context().reinvocation().turn(name(), request.object());
+        List<AdmissionWebhookSpec> all = hooks.current();
         for (int index = 0; index < all.size(); index++) {
-            AdmissionWebhook hook = all.get(index);
+            AdmissionWebhookSpec hook = all.get(index);
             Optional<Match> match = hooks.match(hook, request);
             if (match.isPresent() && calls.isDue(hook.id())) {
                 if (ask(request, match.get(), index)) {
@@ -99,12 +99,12 @@ public final class MutatingAdmissionWebhook implements AdmissionPlugin {
         ObjectNode seen = AdmissionAttributes.seen(request, request.object(), match.type());
         try {
             if (new JsonPatch(operations).apply(seen) instanceof ObjectNode changed) {
-                return MutatedObject.adopt(request, changed, match.type(), clock.instant());
+                return MutationResultApplier.adopt(request, changed, match.type(), clock.instant());
             }
             throw new WebhookCallException("the result of the patch is not an object");
         } catch (PatchException e) {
             throw new WebhookCallException("the patch cannot be applied: " + e.getMessage());
-        } catch (MutatedObject.FaultyException e) {
+        } catch (MutationResultApplier.FaultyException e) {
             throw new WebhookCallException("the patched object is invalid: " + e.getMessage());
         }
     }

@@ -5,18 +5,18 @@ import java.util.List;
 import org.nakhoda.api.catalogue.Catalogue;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.admission.AdmissionPlugin;
-import org.nakhoda.apiserver.admission.webhook.AdmissionWebhooks.Match;
+import org.nakhoda.apiserver.admission.webhook.ConfiguredWebhooks.Match;
 import org.nakhoda.apiserver.security.authz.Authorizer;
 import org.nakhoda.db.store.ClusterStore;
 
 /** Asks all hooks at once whether a write may be done; the refusal of the first in order is what the client gets. */
 public final class ValidatingAdmissionWebhook implements AdmissionPlugin {
-    private final AdmissionWebhooks hooks;
+    private final ConfiguredWebhooks hooks;
     private final WebhookCaller caller;
 
     public ValidatingAdmissionWebhook(
             ClusterStore store, Catalogue catalogue, Authorizer authorizer, WebhookCaller caller) {
-        this.hooks = new AdmissionWebhooks(store, catalogue, authorizer, "validatingwebhookconfigurations");
+        this.hooks = new ConfiguredWebhooks(store, catalogue, authorizer, "validatingwebhookconfigurations");
         this.caller = caller;
     }
 
@@ -40,7 +40,7 @@ public final class ValidatingAdmissionWebhook implements AdmissionPlugin {
         ApiException refusal = null;
         for (int i = 0; i < asked.size(); i++) {
             try {
-                AdmissionWebhook hook = asked.get(i).hook();
+                AdmissionWebhookSpec hook = asked.get(i).hook();
                 if (WebhookResponseHandler.of(hook, request, answers.get(i)).isEmpty()) {
                     WebhookAuditAnnotations.ofValidating(request.context(), hook, i)
                             .failedOpen();

@@ -6,13 +6,13 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The audit annotations for one webhook call, under Kubernetes' keys. */
-record WebhookAuditAnnotations(AdmissionContext context, AdmissionWebhook hook, String type, int round, int index) {
-    static WebhookAuditAnnotations ofMutating(AdmissionContext context, AdmissionWebhook hook, int index) {
+record WebhookAuditAnnotations(AdmissionContext context, AdmissionWebhookSpec hook, String type, int round, int index) {
+    static WebhookAuditAnnotations ofMutating(AdmissionContext context, AdmissionWebhookSpec hook, int index) {
         return new WebhookAuditAnnotations(
                 context, hook, "mutation", context.reinvocation().again() ? 1 : 0, index);
     }
 
-    static WebhookAuditAnnotations ofValidating(AdmissionContext context, AdmissionWebhook hook, int index) {
+    static WebhookAuditAnnotations ofValidating(AdmissionContext context, AdmissionWebhookSpec hook, int index) {
         return new WebhookAuditAnnotations(context, hook, "validating", 0, index);
     }
 

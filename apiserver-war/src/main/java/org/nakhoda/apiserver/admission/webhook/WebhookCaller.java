@@ -18,7 +18,7 @@ import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.admission.AdmissionObserver;
 import org.nakhoda.apiserver.admission.AdmissionPlugin.AdmissionRequest;
 import org.nakhoda.apiserver.admission.webhook.AdmissionReviewCodec.Answer;
-import org.nakhoda.apiserver.admission.webhook.AdmissionWebhooks.Match;
+import org.nakhoda.apiserver.admission.webhook.ConfiguredWebhooks.Match;
 import org.nakhoda.apiserver.extension.client.ExtensionClient;
 import org.nakhoda.apiserver.extension.client.ExtensionClient.Peer;
 import org.nakhoda.apiserver.extension.client.ServiceEndpoints;

@@ -25,7 +25,7 @@ final class WebhookResponseHandler {
      * @return empty if the hook could not be asked and this may be ignored
      * @throws ApiException what the hook said, or INTERNAL_ERROR if it could not be asked
      */
-    static Optional<Answer> of(AdmissionWebhook hook, AdmissionRequest request, WebhookCaller.Pending pending) {
+    static Optional<Answer> of(AdmissionWebhookSpec hook, AdmissionRequest request, WebhookCaller.Pending pending) {
         Answer answer;
         try {
             answer = pending.await();
@@ -48,7 +48,7 @@ final class WebhookResponseHandler {
     }
 
     /** @see #of */
-    static Optional<Answer> failed(AdmissionWebhook hook, String why) {
+    static Optional<Answer> failed(AdmissionWebhookSpec hook, String why) {
         String message = "failed calling webhook \"" + hook.name() + "\": " + why;
         if (hook.ignoresFailure()) {
             LOG.warn("Ignoring a webhook failure because its failurePolicy is Ignore: {}", message);

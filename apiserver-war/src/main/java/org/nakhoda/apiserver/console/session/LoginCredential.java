@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.Optional;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.revocation.CertificateId;
-import org.nakhoda.apiserver.security.authn.ForwardedCaller;
+import org.nakhoda.apiserver.security.authn.ForwardedCallerHeader;
 import org.nakhoda.apiserver.security.authn.UserInfo;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -33,7 +33,7 @@ public record LoginCredential(
 
     ObjectNode json() {
         ObjectNode json = Json.object()
-                .put("user", ForwardedCaller.encoded(user))
+                .put("user", ForwardedCallerHeader.encoded(user))
                 .put("token", token)
                 .put("refreshToken", refreshToken)
                 .put("until", until.toString());
@@ -43,7 +43,7 @@ public record LoginCredential(
 
     static LoginCredential of(JsonNode json) {
         return new LoginCredential(
-                ForwardedCaller.decoded(json.path("user").asString()),
+                ForwardedCallerHeader.decoded(json.path("user").asString()),
                 json.path("token").asString(),
                 json.path("refreshToken").asString(),
                 Instant.parse(json.path("until").asString()),

@@ -18,11 +18,11 @@ import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.meta.Revision;
-import org.nakhoda.apiserver.request.representation.StoredShape;
+import org.nakhoda.apiserver.request.representation.StoredToServedConverter;
 import org.nakhoda.apiserver.security.authn.UserInfo;
 import org.nakhoda.apiserver.security.authz.Authorizer;
+import org.nakhoda.apiserver.security.authz.CompiledRbacPolicy;
 import org.nakhoda.apiserver.security.authz.ForbiddenMessage;
-import org.nakhoda.apiserver.security.authz.RbacPolicy;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.StoredObject;
 import tools.jackson.databind.JsonNode;
@@ -65,7 +65,7 @@ final class AuthorizedStoreView {
         this.caller = caller;
         this.now = now.truncatedTo(ChronoUnit.SECONDS);
         this.revision = store.revision();
-        RbacPolicy.SOURCES.forEach(resource -> read(resource, ""));
+        CompiledRbacPolicy.SOURCES.forEach(resource -> read(resource, ""));
     }
 
     /** In whole seconds. */
@@ -200,7 +200,7 @@ final class AuthorizedStoreView {
         // an excerpt may be read by those who may not read the whole; other versions say the same of their health
         boolean excerpt = type.conversion() != null && type.conversion().isExcerpt();
         byte[] json = item.stored().json();
-        JsonNode object = excerpt ? StoredShape.tree(type, json) : Json.parseRepeating(json);
+        JsonNode object = excerpt ? StoredToServedConverter.tree(type, json) : Json.parseRepeating(json);
         return facts.keep(type, item.stored(), ObjectSummary.of(type.resource(), object));
     }
 

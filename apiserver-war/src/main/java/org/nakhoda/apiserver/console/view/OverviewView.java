@@ -60,7 +60,8 @@ final class OverviewView implements View {
                 : SummarizedObject.all(look, WellKnownKinds.PODS, "");
         answer.set("nodes", nodes(nodes, pods));
         answer.set("namespaces", namespaces(look, namespace, judged));
-        answer.set("problems", ProblemSelector.among(all.values().stream().flatMap(List::stream), look.now()));
+        answer.set(
+                "problems", OverviewProblemSelector.among(all.values().stream().flatMap(List::stream), look.now()));
         return answer;
     }
 

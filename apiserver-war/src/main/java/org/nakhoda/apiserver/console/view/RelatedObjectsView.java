@@ -67,7 +67,7 @@ final class RelatedObjectsView implements View {
         answer.put("moreOwned", owned.size() - chosen.size());
         answer.set(
                 "related",
-                new RelationFinder(
+                new RelatedObjectFinder(
                                 look,
                                 subject,
                                 owners,

@@ -7,7 +7,7 @@ import org.nakhoda.api.catalogue.Column;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.apiserver.registry.watch.RequestSelectors;
-import org.nakhoda.apiserver.request.representation.StoredShape;
+import org.nakhoda.apiserver.request.representation.StoredToServedConverter;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code rows}: a page of a kind's table. */
@@ -17,9 +17,9 @@ final class RowsView implements View {
 
     private final Catalogue catalogue;
     private final ObjectSummaryCache<TableRow> kept;
-    private final UnstoredRows unstored;
+    private final VirtualResourceRows unstored;
 
-    RowsView(Catalogue catalogue, ObjectSummaryCache<TableRow> kept, UnstoredRows unstored) {
+    RowsView(Catalogue catalogue, ObjectSummaryCache<TableRow> kept, VirtualResourceRows unstored) {
         this.catalogue = catalogue;
         this.kept = kept;
         this.unstored = unstored;
@@ -53,7 +53,7 @@ final class RowsView implements View {
         }
         for (int from = 0; from < unknown.size(); from += BATCH) {
             List<StoredItem> batch = unknown.subList(from, Math.min(from + BATCH, unknown.size()));
-            List<byte[]> shaped = StoredShape.readAll(
+            List<byte[]> shaped = StoredToServedConverter.readAll(
                     type, batch.stream().map(item -> item.stored().json()).toList());
             for (int i = 0; i < batch.size(); i++) {
                 ObjectNode object = (ObjectNode) Json.parseRepeating(shaped.get(i));

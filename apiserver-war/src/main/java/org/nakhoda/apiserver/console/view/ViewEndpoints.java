@@ -77,13 +77,13 @@ public final class ViewEndpoints {
         this.facts = new ObjectSummaryCache<>(timer, KEPT, capacity, ObjectSummary::weight);
         SubrequestClient errands = new SubrequestClient(api, forwarding);
         ObjectSummaryCache<TableRow> rows = new ObjectSummaryCache<>(timer, KEPT, capacity, TableRow::weight);
-        views.put("rows", new RowsView(catalogue, rows, new UnstoredRows(catalogue, errands)));
-        views.put("access", new AccessView());
+        views.put("rows", new RowsView(catalogue, rows, new VirtualResourceRows(catalogue, errands)));
+        views.put("access", new AccessibleNamespacesView());
         views.put("overview", new OverviewView());
         views.put("search", new SearchView());
         views.put("related", new RelatedObjectsView(catalogue));
         views.put("usage", new UsageView(usage, errands));
-        views.put("masters", new MastersView(store, settings));
+        views.put("masters", new JoinAndEncryptionView(store, settings));
     }
 
     public List<String> paths() {

@@ -5,7 +5,7 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * An OpenAPI v2 document in the protobuf form of the gnostic project ({@code openapi.v2.Document}), the only one that
- * kubectl reads. Covers the parts of OpenAPI that {@link OpenApiV2} writes; the numbers are those of gnostic's message
+ * kubectl reads. Covers the parts of OpenAPI that {@link OpenApiV2Builder} writes; the numbers are those of gnostic's message
  * fields.
  */
 final class GnosticEncoder {
@@ -14,16 +14,16 @@ final class GnosticEncoder {
     private GnosticEncoder() {}
 
     static byte[] encode(JsonNode document) {
-        GnosticMessage paths = new GnosticMessage();
+        ProtobufMessageBuilder paths = new ProtobufMessageBuilder();
         for (Map.Entry<String, JsonNode> path : document.path("paths").properties()) {
             paths.message(2, named(path.getKey(), pathItem(path.getValue())));
         }
         JsonNode info = document.path("info");
-        return new GnosticMessage()
+        return new ProtobufMessageBuilder()
                 .text(1, document.path("swagger").asString())
                 .message(
                         2,
-                        new GnosticMessage()
+                        new ProtobufMessageBuilder()
                                 .text(1, info.path("title").asString())
                                 .text(2, info.path("version").asString()))
                 .message(8, paths)
@@ -31,20 +31,20 @@ final class GnosticEncoder {
                 .toBytes();
     }
 
-    private static GnosticMessage named(String name, GnosticMessage value) {
-        return new GnosticMessage().text(1, name).message(2, value);
+    private static ProtobufMessageBuilder named(String name, ProtobufMessageBuilder value) {
+        return new ProtobufMessageBuilder().text(1, name).message(2, value);
     }
 
-    private static GnosticMessage schemas(JsonNode byName) {
-        GnosticMessage schemas = new GnosticMessage();
+    private static ProtobufMessageBuilder schemas(JsonNode byName) {
+        ProtobufMessageBuilder schemas = new ProtobufMessageBuilder();
         for (Map.Entry<String, JsonNode> schema : byName.properties()) {
             schemas.message(1, named(schema.getKey(), schema(schema.getValue())));
         }
         return schemas;
     }
 
-    private static GnosticMessage schema(JsonNode node) {
-        GnosticMessage schema = new GnosticMessage()
+    private static ProtobufMessageBuilder schema(JsonNode node) {
+        ProtobufMessageBuilder schema = new ProtobufMessageBuilder()
                 .text(1, node.path("$ref").asString(""))
                 .text(2, node.path("format").asString(""))
                 .text(3, node.path("title").asString(""))
@@ -57,15 +57,16 @@ final class GnosticEncoder {
         node.path("enum").forEach(value -> schema.message(20, any(value)));
         JsonNode additional = node.path("additionalProperties");
         if (additional.isObject()) {
-            schema.message(21, new GnosticMessage().message(1, schema(additional)));
+            schema.message(21, new ProtobufMessageBuilder().message(1, schema(additional)));
         } else if (additional.isBoolean()) {
-            schema.message(21, new GnosticMessage().choice(2, additional.asBoolean()));
+            schema.message(21, new ProtobufMessageBuilder().choice(2, additional.asBoolean()));
         }
         if (node.has("type")) {
-            schema.message(22, new GnosticMessage().text(1, node.get("type").asString()));
+            schema.message(
+                    22, new ProtobufMessageBuilder().text(1, node.get("type").asString()));
         }
         if (node.has("items")) {
-            schema.message(23, new GnosticMessage().message(1, schema(node.get("items"))));
+            schema.message(23, new ProtobufMessageBuilder().message(1, schema(node.get("items"))));
         }
         if (node.has("properties")) {
             schema.message(25, schemas(node.get("properties")));
@@ -75,7 +76,7 @@ final class GnosticEncoder {
     }
 
     /** What a value may be, in the order of the message's fields. */
-    private static void limits(GnosticMessage schema, JsonNode node) {
+    private static void limits(ProtobufMessageBuilder schema, JsonNode node) {
         schema.number(6, node.path("multipleOf"))
                 .number(7, node.path("maximum"))
                 .flag(8, node.path("exclusiveMaximum").asBoolean(false))
@@ -92,11 +93,11 @@ final class GnosticEncoder {
     }
 
     /** Any value travels as YAML, of which JSON is a part. */
-    private static GnosticMessage any(JsonNode value) {
-        return new GnosticMessage().text(2, value.toString());
+    private static ProtobufMessageBuilder any(JsonNode value) {
+        return new ProtobufMessageBuilder().text(2, value.toString());
     }
 
-    private static void extensions(GnosticMessage message, int field, JsonNode node) {
+    private static void extensions(ProtobufMessageBuilder message, int field, JsonNode node) {
         for (Map.Entry<String, JsonNode> entry : node.properties()) {
             if (entry.getKey().startsWith("x-")) {
                 message.message(field, named(entry.getKey(), any(entry.getValue())));
@@ -104,8 +105,8 @@ final class GnosticEncoder {
         }
     }
 
-    private static GnosticMessage pathItem(JsonNode node) {
-        GnosticMessage item = new GnosticMessage();
+    private static ProtobufMessageBuilder pathItem(JsonNode node) {
+        ProtobufMessageBuilder item = new ProtobufMessageBuilder();
         for (Map.Entry<String, JsonNode> entry : node.properties()) {
             Integer method = METHODS.get(entry.getKey());
             if (method != null) {
@@ -116,24 +117,24 @@ final class GnosticEncoder {
         return item;
     }
 
-    private static GnosticMessage operation(JsonNode node) {
-        GnosticMessage operation = new GnosticMessage()
+    private static ProtobufMessageBuilder operation(JsonNode node) {
+        ProtobufMessageBuilder operation = new ProtobufMessageBuilder()
                 .text(3, node.path("description").asString(""))
                 .text(5, node.path("operationId").asString(""));
         node.path("produces").forEach(type -> operation.element(6, type.asString()));
         node.path("consumes").forEach(type -> operation.element(7, type.asString()));
         node.path("parameters").forEach(parameter -> operation.message(8, parameter(parameter)));
-        GnosticMessage responses = new GnosticMessage();
+        ProtobufMessageBuilder responses = new ProtobufMessageBuilder();
         for (Map.Entry<String, JsonNode> response : node.path("responses").properties()) {
-            GnosticMessage value = new GnosticMessage()
+            ProtobufMessageBuilder value = new ProtobufMessageBuilder()
                     .text(1, response.getValue().path("description").asString(""));
             if (response.getValue().has("schema")) {
                 value.message(
                         2,
-                        new GnosticMessage()
+                        new ProtobufMessageBuilder()
                                 .message(1, schema(response.getValue().get("schema"))));
             }
-            responses.message(1, named(response.getKey(), new GnosticMessage().message(1, value)));
+            responses.message(1, named(response.getKey(), new ProtobufMessageBuilder().message(1, value)));
         }
         operation.message(9, responses);
         extensions(operation, 13, node);
@@ -141,15 +142,15 @@ final class GnosticEncoder {
     }
 
     /** Every kind of parameter numbers its fields differently. */
-    private static GnosticMessage parameter(JsonNode node) {
+    private static ProtobufMessageBuilder parameter(JsonNode node) {
         String in = node.path("in").asString();
         String name = node.path("name").asString();
         String description = node.path("description").asString("");
         boolean required = node.path("required").asBoolean(false);
         String type = node.path("type").asString("");
-        GnosticMessage parameter = new GnosticMessage();
+        ProtobufMessageBuilder parameter = new ProtobufMessageBuilder();
         if (in.equals("body")) {
-            GnosticMessage body = new GnosticMessage()
+            ProtobufMessageBuilder body = new ProtobufMessageBuilder()
                     .text(1, description)
                     .text(2, name)
                     .text(3, in)
@@ -157,15 +158,15 @@ final class GnosticEncoder {
                     .message(5, schema(node.path("schema")));
             parameter.message(1, body);
         } else {
-            GnosticMessage fields = new GnosticMessage()
+            ProtobufMessageBuilder fields = new ProtobufMessageBuilder()
                     .flag(1, required)
                     .text(2, in)
                     .text(3, description)
                     .text(4, name);
             boolean query = in.equals("query");
             fields.text(query ? 6 : 5, type).flag(query ? 20 : 19, true);
-            parameter.message(2, new GnosticMessage().message(query ? 3 : 4, fields));
+            parameter.message(2, new ProtobufMessageBuilder().message(query ? 3 : 4, fields));
         }
-        return new GnosticMessage().message(1, parameter);
+        return new ProtobufMessageBuilder().message(1, parameter);
     }
 }

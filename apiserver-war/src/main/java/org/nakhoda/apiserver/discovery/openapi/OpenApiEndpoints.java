@@ -13,8 +13,8 @@ import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
 import org.nakhoda.apiserver.discovery.CachedDocument;
 import org.nakhoda.apiserver.discovery.CatalogueDerivedCache;
-import org.nakhoda.apiserver.discovery.DocumentNegotiation;
-import org.nakhoda.apiserver.discovery.GroupVersions;
+import org.nakhoda.apiserver.discovery.DocumentMediaTypeNegotiation;
+import org.nakhoda.apiserver.discovery.KindsByGroupVersion;
 import org.nakhoda.apiserver.discovery.VersionInfo;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
@@ -73,10 +73,10 @@ public final class OpenApiEndpoints {
     /** Such as {@code api/v1} and {@code apis/apps/v1}. */
     private static Map<String, List<ResourceType>> byPath(List<ResourceType> types) {
         Map<String, List<ResourceType>> paths = new LinkedHashMap<>();
-        new GroupVersions(types)
+        new KindsByGroupVersion(types)
                 .groups()
                 .forEach((group, versions) -> versions.forEach((name, resources) -> paths.put(
-                        (group.isEmpty() ? "api/" : "apis/") + GroupVersions.name(group, name),
+                        (group.isEmpty() ? "api/" : "apis/") + KindsByGroupVersion.name(group, name),
                         List.copyOf(resources))));
         return paths;
     }
@@ -94,7 +94,7 @@ public final class OpenApiEndpoints {
 
     /** Another server's document that cannot be merged or written is left out: the rest is needed all the same. */
     private V2 makeV2(List<ResourceType> types, List<JsonNode> others) {
-        ObjectNode tree = new OpenApiV2().document(catalogue, types, version);
+        ObjectNode tree = new OpenApiV2Builder().document(catalogue, types, version);
         if (!others.isEmpty()) {
             try {
                 ObjectNode merged = tree.deepCopy();
@@ -120,7 +120,7 @@ public final class OpenApiEndpoints {
     }
 
     private static String form(ApiRequest request, List<String> forms) {
-        return DocumentNegotiation.choose(request, forms)
+        return DocumentMediaTypeNegotiation.choose(request, forms)
                 .orElseThrow(() -> ApiException.of(
                         Reason.NOT_ACCEPTABLE,
                         "only the following media types are accepted: " + String.join(", ", forms)));
@@ -172,7 +172,8 @@ public final class OpenApiEndpoints {
                                 ? known
                                 : new V3(
                                         types,
-                                        CachedDocument.json(new OpenApiV3().document(catalogue, types, version))))
+                                        CachedDocument.json(
+                                                new OpenApiV3Builder().document(catalogue, types, version))))
                 .document();
     }
 }

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.nakhoda.api.catalogue.Catalogue;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.catalogue.SubresourceDiscoveryInfo;
-import org.nakhoda.apiserver.request.representation.DeletionResponse;
+import org.nakhoda.apiserver.request.representation.DeletionResponsePolicy;
 
 /** The paths and operations of a kind, in terms that both versions of OpenAPI are written from. */
 final class OpenApiPaths {
@@ -156,7 +156,7 @@ final class OpenApiPaths {
                     kind,
                     SchemaDefinitions.DELETE_OPTIONS,
                     Operation.JSON,
-                    DeletionResponse.isObject(type) ? schema : SchemaDefinitions.STATUS,
+                    DeletionResponsePolicy.isObject(type) ? schema : SchemaDefinitions.STATUS,
                     200,
                     Operation.DELETE));
         }

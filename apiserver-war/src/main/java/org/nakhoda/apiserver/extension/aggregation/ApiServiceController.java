@@ -21,7 +21,7 @@ import org.nakhoda.apiserver.background.ChangeSignal;
 import org.nakhoda.apiserver.bootstrap.InternalApi;
 import org.nakhoda.apiserver.bootstrap.LoopbackClient;
 import org.nakhoda.apiserver.discovery.RemoteGroupVersion;
-import org.nakhoda.apiserver.extension.aggregation.LocalApiServices.Change;
+import org.nakhoda.apiserver.extension.aggregation.LocalApiServicePlan.Change;
 import org.nakhoda.db.identity.ReloadingKeyManager;
 import org.nakhoda.db.store.ClusterStore;
 import org.slf4j.Logger;
@@ -46,7 +46,7 @@ public final class ApiServiceController implements AutoCloseable {
     private final ServiceEndpointResolver addresses;
     private final ExtensionServerConnections servers;
     private final AvailabilityCheck check;
-    private final AggregatedApis remotes;
+    private final AggregatedApiRegistry remotes;
     private final LoopbackClient api;
     private final Executor executor;
     private final ScheduledExecutorService timer;
@@ -74,7 +74,7 @@ public final class ApiServiceController implements AutoCloseable {
         this.addresses = new ServiceEndpointResolver(store);
         this.servers = new ExtensionServerConnections(addresses, identity, executor);
         this.check = new AvailabilityCheck(addresses, servers);
-        this.remotes = new AggregatedApis(services);
+        this.remotes = new AggregatedApiRegistry(services);
         this.api = new LoopbackClient(api);
         this.executor = executor;
         this.timer = timer;
@@ -160,7 +160,7 @@ public final class ApiServiceController implements AutoCloseable {
     }
 
     private List<Change> due(boolean starting) {
-        return LocalApiServices.due(BuiltinCatalogue.instance().all(), catalogue.all(), services.all(), starting);
+        return LocalApiServicePlan.due(BuiltinCatalogue.instance().all(), catalogue.all(), services.all(), starting);
     }
 
     private static List<String> path(String... below) {

@@ -35,7 +35,7 @@ import org.nakhoda.apiserver.extension.aggregation.ServiceEndpointResolver.Found
 import org.nakhoda.apiserver.extension.client.ServiceEndpoints.Endpoint;
 import org.nakhoda.apiserver.proxy.InsecureTrustManager;
 import org.nakhoda.apiserver.proxy.PemClientCertificate;
-import org.nakhoda.apiserver.proxy.ProxyRoute;
+import org.nakhoda.apiserver.proxy.ProxyDestination;
 import org.nakhoda.apiserver.proxy.RawConnectionDialer;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.RequestUri;
@@ -100,7 +100,7 @@ final class ExtensionServerConnections {
      * @param lasting whether the answer may come over time
      * @throws ApiException SERVICE_UNAVAILABLE if there is none
      */
-    ProxyRoute passage(ApiService service, ApiRequest request, boolean lasting) {
+    ProxyDestination passage(ApiService service, ApiRequest request, boolean lasting) {
         if (!service.available()
                 || !(addresses.find(service.target()) instanceof Found.Addresses found)
                 || found.list().isEmpty()) {
@@ -114,7 +114,7 @@ final class ExtensionServerConnections {
         } catch (IOException e) {
             throw ApiException.of(Reason.SERVICE_UNAVAILABLE, "service unavailable: " + e.getMessage());
         }
-        return new ProxyRoute(
+        return new ProxyDestination(
                 known.client(),
                 known.dialer(),
                 "https",
@@ -216,7 +216,7 @@ final class ExtensionServerConnections {
         }
         for (TrustManager manager : managers) {
             if (manager instanceof X509TrustManager authorities) {
-                return new NamedServerTrust(authorities, name);
+                return new ServiceNameTrustManager(authorities, name);
             }
         }
         throw new GeneralSecurityException("no X.509 trust manager is available");

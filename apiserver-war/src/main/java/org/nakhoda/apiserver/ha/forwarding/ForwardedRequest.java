@@ -16,7 +16,7 @@ import org.nakhoda.apiserver.request.AuditTrail;
 import org.nakhoda.apiserver.request.RequestUri;
 import org.nakhoda.apiserver.request.UriDecoder;
 import org.nakhoda.apiserver.security.authn.Authenticator.Credentials;
-import org.nakhoda.apiserver.security.authn.ForwardedCaller;
+import org.nakhoda.apiserver.security.authn.ForwardedCallerHeader;
 import tools.jackson.databind.node.ObjectNode;
 
 /** A request on its way between two masters, with whoever called the first. */
@@ -34,7 +34,7 @@ final class ForwardedRequest {
         ObjectNode head = Json.object()
                 .put("method", request.method())
                 .put("uri", request.uri())
-                .put("caller", ForwardedCaller.encoded(request.caller()))
+                .put("caller", ForwardedCallerHeader.encoded(request.caller()))
                 .put(AUDITED, request.audit() != AuditTrail.NONE);
         Optional.ofNullable(request.credentials().clientCertificate())
                 .flatMap(CertificateId::ifReadable)

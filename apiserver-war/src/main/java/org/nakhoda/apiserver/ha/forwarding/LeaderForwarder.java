@@ -18,7 +18,7 @@ import org.nakhoda.apiserver.request.ErrorResponseWriter;
 import org.nakhoda.apiserver.request.FlowControl;
 import org.nakhoda.apiserver.request.LeaderForwarding;
 import org.nakhoda.apiserver.request.RequestInfo;
-import org.nakhoda.apiserver.security.authn.MasterCertificates;
+import org.nakhoda.apiserver.security.authn.MasterCertificateVerifier;
 import org.nakhoda.db.membership.ForwardingResult;
 import org.nakhoda.db.membership.MasterAdministration;
 import org.nakhoda.db.membership.Member;
@@ -46,7 +46,7 @@ public final class LeaderForwarder implements LeaderForwarding {
     private static final int WAITING = 32;
 
     private final ClusterStore store;
-    private final MasterCertificates certificates;
+    private final MasterCertificateVerifier certificates;
     private final Predicate<RequestInfo> elsewhere;
     private final ErrorResponseWriter refusals;
     private final Consumer<ForwardingOutcome> observer;
@@ -60,7 +60,7 @@ public final class LeaderForwarder implements LeaderForwarding {
      */
     public LeaderForwarder(
             ClusterStore store,
-            MasterCertificates certificates,
+            MasterCertificateVerifier certificates,
             Predicate<RequestInfo> elsewhere,
             ErrorResponseWriter refusals,
             Consumer<ForwardingOutcome> observer) {

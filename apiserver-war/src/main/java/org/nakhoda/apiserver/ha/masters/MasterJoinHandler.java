@@ -57,7 +57,7 @@ public final class MasterJoinHandler {
      * @throws ApiException if it is not admitted
      */
     public ObjectNode admit(String name, ObjectNode join) {
-        MasterAdministration masters = store.masters().orElseThrow(MasterErrors::none);
+        MasterAdministration masters = store.masters().orElseThrow(MembershipErrorMapper::none);
         JsonNode spec = join.path("spec");
         Member member = member(name, spec);
         requireVersion(name, spec.path("version").asString(""));
@@ -66,7 +66,7 @@ public final class MasterJoinHandler {
         try {
             admission = masters.admit(member);
         } catch (MastersException e) {
-            throw MasterErrors.of(e, name);
+            throw MembershipErrorMapper.of(e, name);
         }
         LOG.info("Admitted master {} at {}", member.name(), member.address());
         ObjectNode answer =

@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.Audit;
 import org.nakhoda.apiserver.request.AuditTrail;
-import org.nakhoda.apiserver.request.ObservedStream;
+import org.nakhoda.apiserver.request.StreamEndObserver;
 
 /** Starts a request's audit trail, unless the master that forwarded it has one, and records the response and the end of a stream. */
 final class AuditFilter implements RequestFilter, ResponseFilter {
@@ -30,7 +30,7 @@ final class AuditFilter implements RequestFilter, ResponseFilter {
             return response;
         }
         ApiResponse recorded = trail.answered(response);
-        return ObservedStream.of(recorded.body(), trail::ended)
+        return StreamEndObserver.of(recorded.body(), trail::ended)
                 .map(body -> new ApiResponse(recorded.status(), recorded.headers(), body))
                 .orElse(recorded);
     }

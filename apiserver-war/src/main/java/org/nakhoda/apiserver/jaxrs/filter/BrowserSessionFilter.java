@@ -2,14 +2,14 @@ package org.nakhoda.apiserver.jaxrs.filter;
 
 import jakarta.ws.rs.core.Response;
 import java.util.Optional;
-import org.nakhoda.apiserver.console.BrowserRequests;
+import org.nakhoda.apiserver.console.BrowserCredentialRules;
 import org.nakhoda.apiserver.request.ApiResponse;
 
-/** Applies {@link BrowserRequests}: the console's sessions, and the protection against cross-site requests. */
+/** Applies {@link BrowserCredentialRules}: the console's sessions, and the protection against cross-site requests. */
 final class BrowserSessionFilter implements RequestFilter, ResponseFilter {
-    private final BrowserRequests browsers;
+    private final BrowserCredentialRules browsers;
 
-    BrowserSessionFilter(BrowserRequests browsers) {
+    BrowserSessionFilter(BrowserCredentialRules browsers) {
         this.browsers = browsers;
     }
 
@@ -17,14 +17,14 @@ final class BrowserSessionFilter implements RequestFilter, ResponseFilter {
     public boolean appliesTo(RequestState state) {
         return !state.isConsole()
                 && state.mode != RequestState.Mode.FORWARDED
-                && BrowserRequests.applyTo(state.request);
+                && BrowserCredentialRules.applyTo(state.request);
     }
 
     @Override
     public Optional<Response> onRequest(RequestState state) {
-        Optional<ApiResponse> redirect = BrowserRequests.redirect(state.request);
+        Optional<ApiResponse> redirect = BrowserCredentialRules.redirect(state.request);
         if (redirect.isEmpty()) {
-            BrowserRequests.Adapted adapted = browsers.adapt(state.request);
+            BrowserCredentialRules.Adapted adapted = browsers.adapt(state.request);
             state.request = adapted.request();
             state.browserResponse = adapted.response();
         }

@@ -5,18 +5,18 @@ import java.util.List;
 import java.util.Optional;
 import org.glassfish.jersey.server.ResourceConfig;
 import org.nakhoda.apiserver.request.ApiResponse;
-import org.nakhoda.apiserver.routing.Endpoints;
 import org.nakhoda.apiserver.routing.FilterServices;
+import org.nakhoda.apiserver.routing.ResourceServices;
 
 /** The filters in their order, as in kube-apiserver's handler chain. Responses pass them in reverse. */
 public final class FilterChain {
     private final List<Object> filters;
 
-    public FilterChain(Endpoints endpoints, FilterServices services) {
+    public FilterChain(ResourceServices endpoints, FilterServices services) {
         this.filters = List.of(
                 new RequestInfoFilter(),
-                new NonBlockingFilter(endpoints.registry(), services),
-                new RevocationFilter(services.revocations(), services.certificateStreams()),
+                new EventLoopGateFilter(endpoints.registry(), services),
+                new RevokedCertificateStreamFilter(services.revocations(), services.certificateStreams()),
                 new BrowserSessionFilter(endpoints.console().browsers()),
                 new MetricsFilter(services.observer()),
                 new AuditFilter(services.audit()),

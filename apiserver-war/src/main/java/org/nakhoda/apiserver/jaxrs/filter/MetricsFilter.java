@@ -3,9 +3,9 @@ package org.nakhoda.apiserver.jaxrs.filter;
 import jakarta.ws.rs.core.Response;
 import java.util.Optional;
 import org.nakhoda.apiserver.request.ApiResponse;
-import org.nakhoda.apiserver.request.ObservedStream;
 import org.nakhoda.apiserver.request.RequestInfo;
 import org.nakhoda.apiserver.request.RequestObserver;
+import org.nakhoda.apiserver.request.StreamEndObserver;
 
 /** Counts and times requests, and long-running ones until their streams end. */
 final class MetricsFilter implements RequestFilter, ResponseFilter {
@@ -34,7 +34,7 @@ final class MetricsFilter implements RequestFilter, ResponseFilter {
         if (!info.longRunning()) {
             return response;
         }
-        Optional<ApiResponse.Body> stream = ObservedStream.of(response.body(), () -> observer.ended(info, status));
+        Optional<ApiResponse.Body> stream = StreamEndObserver.of(response.body(), () -> observer.ended(info, status));
         if (stream.isEmpty()) {
             observer.ended(info, status);
             return response;

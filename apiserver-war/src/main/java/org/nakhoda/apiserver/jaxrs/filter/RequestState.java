@@ -7,7 +7,7 @@ import java.util.function.UnaryOperator;
 import org.glassfish.jersey.server.ContainerRequest;
 import org.glassfish.jersey.server.ExtendedUriInfo;
 import org.glassfish.jersey.server.model.ResourceMethod;
-import org.nakhoda.apiserver.console.Console;
+import org.nakhoda.apiserver.console.ConsoleBackend;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.ApiRouter;
@@ -78,7 +78,7 @@ public final class RequestState {
     }
 
     public boolean isConsole() {
-        return Console.owns(request.path());
+        return ConsoleBackend.owns(request.path());
     }
 
     /** False for the console's requests, and for a browser's request that was rejected as cross-site. */
@@ -94,7 +94,7 @@ public final class RequestState {
     /** The value of a variable in the matched templates; null if there is none of this name. */
     String pathParameter(String name) {
         String value = matched.getPathParameters(false).getFirst(name);
-        return value == null ? null : RoutedPath.decode(value);
+        return value == null ? null : CanonicalRoutingPath.decode(value);
     }
 
     /** Null if routing has failed. */

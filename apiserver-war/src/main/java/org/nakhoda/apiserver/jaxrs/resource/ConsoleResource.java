@@ -5,17 +5,17 @@ import jakarta.ws.rs.HEAD;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
-import org.nakhoda.apiserver.console.Console;
+import org.nakhoda.apiserver.console.ConsoleBackend;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 
 /** The web console's files, and the ports of pods that it opens. Not authenticated: a port's secret is its credential. */
 @Path("console/")
 public final class ConsoleResource {
-    private final Console console;
+    private final ConsoleBackend console;
     private final ProxyResource port;
 
-    public ConsoleResource(Console console) {
+    public ConsoleResource(ConsoleBackend console) {
         this.console = console;
         this.port = new ProxyResource((request, info) -> console.proxyToPort(request));
     }

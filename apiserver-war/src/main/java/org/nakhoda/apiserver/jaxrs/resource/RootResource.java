@@ -4,24 +4,24 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.nakhoda.apiserver.discovery.RootPaths;
+import org.nakhoda.apiserver.discovery.RootPathsDocument;
 import org.nakhoda.apiserver.request.ApiResponse;
-import org.nakhoda.apiserver.routing.Endpoints;
+import org.nakhoda.apiserver.routing.ResourceServices;
 
 /** Lists the paths of the other resources. The system tests require an access rule for each path in this list. */
 @Path("/")
 public final class RootResource {
     private final List<String> declared;
-    private final Endpoints endpoints;
+    private final ResourceServices endpoints;
 
-    public RootResource(List<Object> resources, Endpoints endpoints) {
+    public RootResource(List<Object> resources, ResourceServices endpoints) {
         this.declared = resources.stream().flatMap(RootResource::literalPaths).toList();
         this.endpoints = endpoints;
     }
 
     @GET
     public ApiResponse paths() {
-        return RootPaths.document(Stream.of(
+        return RootPathsDocument.document(Stream.of(
                         declared,
                         List.of("/console/port/"),
                         endpoints.discovery().paths(),

@@ -50,8 +50,8 @@ public final class StoreMetrics {
     private final ClusterStore store;
     private final MultiGauge objects;
     private final MultiGauge keys;
-    private final SampledCounter fsyncs;
-    private final SampledCounter fsyncSeconds;
+    private final ExternalCounterAdapter fsyncs;
+    private final ExternalCounterAdapter fsyncSeconds;
 
     public StoreMetrics(MeterRegistry registry, ClusterStore store) {
         this.store = store;
@@ -87,10 +87,10 @@ public final class StoreMetrics {
         this.keys = MultiGauge.builder(PREFIX + "encryption.key.needed")
                 .description("1 if stored documents need the key, 0 if it can be removed")
                 .register(registry);
-        this.fsyncs =
-                new SampledCounter(registry, "nakhoda.database.wal.fsyncs", "", "WAL fsyncs of this master's database");
-        this.fsyncSeconds =
-                new SampledCounter(registry, "nakhoda.database.wal.fsync", "seconds", "Total duration of WAL fsyncs");
+        this.fsyncs = new ExternalCounterAdapter(
+                registry, "nakhoda.database.wal.fsyncs", "", "WAL fsyncs of this master's database");
+        this.fsyncSeconds = new ExternalCounterAdapter(
+                registry, "nakhoda.database.wal.fsync", "seconds", "Total duration of WAL fsyncs");
         this.objects = MultiGauge.builder("apiserver.storage.objects")
                 .description("Objects by resource")
                 .register(registry);

@@ -24,29 +24,29 @@ final class ResourceMetricsCache {
      * @param curves how many hours there are of it
      */
     private record NodeTracks(
-            Instant heard, Optional<UsageTracker> node, Map<PodName, Map<String, UsageTracker>> pods, int curves) {
+            Instant heard, Optional<TrackedUsage> node, Map<PodName, Map<String, TrackedUsage>> pods, int curves) {
         static final NodeTracks NONE = new NodeTracks(Instant.EPOCH, Optional.empty(), Map.of(), 0);
     }
 
-    void learn(String node, AgentReport report, Instant now) {
+    void learn(String node, AgentResourceMetrics report, Instant now) {
         int points = UsageHistory.pointsEach(
                 nodes.values().stream().mapToInt(NodeTracks::curves).sum());
         NodeTracks known = nodes.getOrDefault(node, NodeTracks.NONE);
-        Map<PodName, Map<String, UsageTracker>> pods = new HashMap<>();
+        Map<PodName, Map<String, TrackedUsage>> pods = new HashMap<>();
         report.pods().forEach((pod, containers) -> {
-            Map<String, UsageTracker> before = known.pods().getOrDefault(pod, Map.of());
-            Map<String, UsageTracker> tracks = new TreeMap<>();
+            Map<String, TrackedUsage> before = known.pods().getOrDefault(pod, Map.of());
+            Map<String, TrackedUsage> tracks = new TreeMap<>();
             containers.forEach((name, sample) -> tracks.put(name, next(before.get(name), sample, points)));
             pods.put(pod, tracks);
         });
-        Optional<UsageTracker> whole =
+        Optional<TrackedUsage> whole =
                 report.node().map(sample -> next(known.node().orElse(null), sample, points));
         int curves = 1 + pods.values().stream().mapToInt(Map::size).sum();
         nodes.put(node, new NodeTracks(now, whole, pods, curves));
     }
 
-    private static UsageTracker next(UsageTracker known, UsageSample sample, int points) {
-        return known == null ? UsageTracker.of(sample, points) : known.next(sample, points);
+    private static TrackedUsage next(TrackedUsage known, UsageSample sample, int points) {
+        return known == null ? TrackedUsage.of(sample, points) : known.next(sample, points);
     }
 
     /** Forgets all other nodes. */
@@ -55,7 +55,7 @@ final class ResourceMetricsCache {
     }
 
     Optional<ResourceUsage> node(String name, Instant now) {
-        return current(name, now).flatMap(NodeTracks::node).flatMap(UsageTracker::usage);
+        return current(name, now).flatMap(NodeTracks::node).flatMap(TrackedUsage::usage);
     }
 
     /**
@@ -63,7 +63,7 @@ final class ResourceMetricsCache {
      * autoscaler, would take a part for the whole.
      */
     Optional<Map<String, ResourceUsage>> pod(String node, PodName pod, Instant now) {
-        Map<String, UsageTracker> tracks = current(node, now)
+        Map<String, TrackedUsage> tracks = current(node, now)
                 .map(NodeTracks::pods)
                 .map(pods -> pods.get(pod))
                 .orElse(Map.of());
@@ -73,13 +73,13 @@ final class ResourceMetricsCache {
     }
 
     /** Adds a node's hour, also if the node has fallen silent. */
-    void addNode(String name, UsageCurve curve) {
+    void addNode(String name, SummedUsageSeries curve) {
         NodeTracks tracks = nodes.getOrDefault(name, NodeTracks.NONE);
         tracks.node().ifPresent(track -> curve.add(track, tracks.heard()));
     }
 
     /** Adds the hours of a pod's containers. */
-    void addPod(String node, PodName pod, UsageCurve curve) {
+    void addPod(String node, PodName pod, SummedUsageSeries curve) {
         NodeTracks tracks = nodes.getOrDefault(node, NodeTracks.NONE);
         tracks.pods().getOrDefault(pod, Map.of()).values().forEach(track -> curve.add(track, tracks.heard()));
     }

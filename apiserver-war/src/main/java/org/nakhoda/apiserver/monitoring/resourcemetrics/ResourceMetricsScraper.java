@@ -57,12 +57,12 @@ public final class ResourceMetricsScraper {
 
     /** What is known now, as objects of the API. */
     public VirtualResourceHandler.Source objects() {
-        return new MetricsObjects(store, measurements, clock);
+        return new MetricsApiObjectBuilder(store, measurements, clock);
     }
 
     /** What some nodes or pods have used together in the last hour: {@code times}, {@code cpu} and {@code memory}. */
     public ObjectNode hour(List<StoredObject> measured) {
-        UsageCurve curve = new UsageCurve(clock.instant());
+        SummedUsageSeries curve = new SummedUsageSeries(clock.instant());
         for (StoredObject object : measured) {
             ResourceKey key = object.key();
             if (key.resource().equals(ReadyNodes.RESOURCE)) {
@@ -88,8 +88,8 @@ public final class ResourceMetricsScraper {
         silent.retainAll(names);
         for (String node : ReadyNodes.among(nodes)) {
             agents.read(node, PAGE, LIMIT)
-                    .thenAccept(
-                            page -> measurements.learn(node, AgentReport.of(page, clock.instant()), clock.instant()))
+                    .thenAccept(page ->
+                            measurements.learn(node, AgentResourceMetrics.of(page, clock.instant()), clock.instant()))
                     .whenComplete((learnt, fault) -> note(node, fault));
         }
     }

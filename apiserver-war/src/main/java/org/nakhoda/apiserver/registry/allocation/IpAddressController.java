@@ -86,7 +86,7 @@ public final class IpAddressController implements AutoCloseable {
             ServiceAllocationTable.View view = ledger.view();
             ranges.reconcile(view);
             Map<String, ResourceKey> wanted = wanted(view);
-            for (IpAddressRecord record : view.records().values()) {
+            for (IpAddressObjectContent record : view.records().values()) {
                 ResourceKey holder = wanted.get(record.address());
                 boolean right = holder != null && holder.equals(record.service());
                 if (record.mirror() && !right) {
@@ -120,8 +120,8 @@ public final class IpAddressController implements AutoCloseable {
         object.putObject("metadata")
                 .put("name", address)
                 .putObject("labels")
-                .put(IpAddressRecord.FAMILY, IpRange.Family.of(address).text())
-                .put(IpAddressRecord.MANAGED_BY, IpAddressRecord.ALLOCATOR);
+                .put(IpAddressObjectContent.FAMILY, IpRange.Family.of(address).text())
+                .put(IpAddressObjectContent.MANAGED_BY, IpAddressObjectContent.ALLOCATOR);
         object.putObject("spec")
                 .putObject("parentRef")
                 .put("group", "")

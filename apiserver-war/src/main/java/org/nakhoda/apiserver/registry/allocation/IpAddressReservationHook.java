@@ -5,10 +5,10 @@ import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.admission.AdmissionPlugin.AdmissionRequest;
 import org.nakhoda.apiserver.admission.AdmissionPlugin.Operation;
-import org.nakhoda.apiserver.admission.WriteHook;
+import org.nakhoda.apiserver.admission.AllocatingWriteHook;
 
 /** Reserves the address of an IPAddress that a user creates, unless a Service has it. */
-final class IpAddressReservationHook implements WriteHook {
+final class IpAddressReservationHook implements AllocatingWriteHook {
     private final ServiceAllocationTable ledger;
 
     IpAddressReservationHook(ServiceAllocationTable ledger) {
@@ -19,7 +19,7 @@ final class IpAddressReservationHook implements WriteHook {
     public boolean handles(AdmissionRequest request) {
         return request.type().resource().equals(ServiceAllocationTable.ADDRESSES)
                 && request.operation() == Operation.CREATE
-                && !IpAddressRecord.isMirror(request.object());
+                && !IpAddressObjectContent.isMirror(request.object());
     }
 
     @Override

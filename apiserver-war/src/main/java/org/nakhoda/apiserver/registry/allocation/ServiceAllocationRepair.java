@@ -38,7 +38,7 @@ final class ServiceAllocationRepair {
     private void address(
             ResourceKey service, String address, List<IpRange> configured, Map<Object, ResourceKey> first) {
         ResourceKey other = first.putIfAbsent(address, service);
-        IpAddressRecord record = view.records().get(address);
+        IpAddressObjectContent record = view.records().get(address);
         if (other == null && record != null && !record.mirror()) {
             other = new ResourceKey(ServiceAllocationTable.ADDRESSES, "", address);
         }

@@ -42,7 +42,7 @@ final class ServiceAllocationTable implements AutoCloseable {
     private final Map<Object, Integer> uses = new HashMap<>();
 
     @GuardedBy("lock")
-    private final Map<String, IpAddressRecord> records = new TreeMap<>();
+    private final Map<String, IpAddressObjectContent> records = new TreeMap<>();
 
     @GuardedBy("lock")
     private final Map<String, ServiceCidrRange> ranges = new TreeMap<>();
@@ -80,7 +80,7 @@ final class ServiceAllocationTable implements AutoCloseable {
     /** What there is at a moment. */
     record View(
             Map<ResourceKey, AllocatedValues> held,
-            Map<String, IpAddressRecord> records,
+            Map<String, IpAddressObjectContent> records,
             Map<String, ServiceCidrRange> ranges) {}
 
     /** The families of this cluster's services, the primary one first. */
@@ -247,7 +247,7 @@ final class ServiceAllocationTable implements AutoCloseable {
         @Override
         public void present(StoredObject object) {
             ResourceKey key = object.key();
-            IpAddressRecord address = IpAddressRecord.of(Json.parse(object.json()));
+            IpAddressObjectContent address = IpAddressObjectContent.of(Json.parse(object.json()));
             records.put(key.name(), address);
             holdLocked(key, address.mirror() ? AllocatedValues.NONE : AllocatedValues.ofAddress(key.name()));
         }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.random.RandomGenerator;
-import org.nakhoda.apiserver.admission.WriteHook;
+import org.nakhoda.apiserver.admission.AllocatingWriteHook;
 import org.nakhoda.apiserver.bootstrap.LoopbackClient;
 import org.nakhoda.config.settings.Settings;
 import org.nakhoda.db.store.ClusterStore;
@@ -23,8 +23,9 @@ public final class ServiceAllocators implements AutoCloseable {
     }
 
     /** What takes part in writes of services and IPAddresses. */
-    public List<WriteHook> hooks() {
-        return List.of(new ServiceAllocation(ledger, settings.nodePortRange()), new IpAddressReservationHook(ledger));
+    public List<AllocatingWriteHook> hooks() {
+        return List.of(
+                new ServiceAllocationHook(ledger, settings.nodePortRange()), new IpAddressReservationHook(ledger));
     }
 
     /** What keeps the objects that show the ledger. */

@@ -116,8 +116,8 @@ final class ChangeTimeline {
                 subject,
                 tree,
                 ChangeType.parse(request.parameter("what").orElse("")),
-                RevisionResolver.parameter(request, "since"),
-                RevisionResolver.parameter(request, "before"),
+                PointInTimeResolver.parameter(request, "since"),
+                PointInTimeResolver.parameter(request, "before"),
                 Math.min(HIGHEST_LIMIT, Integer.parseInt(limit)));
     }
 
@@ -229,7 +229,7 @@ final class ChangeTimeline {
     /** In a version that is served, if there is one. */
     private ObjectNode reference(HistoryEntry write, JsonNode object) {
         boolean event = write.key().resource().equals(WriteOriginIndexer.EVENTS);
-        Optional<ResourceType> type = ObjectRef.type(object, catalogue)
+        Optional<ResourceType> type = ReferencedObjectName.type(object, catalogue)
                 .or(() -> event
                         ? Optional.empty()
                         : HistoryQueryTarget.served(write.key().resource(), catalogue));

@@ -10,7 +10,7 @@ import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.StoredObject;
 
-/** One page of a list as it was, bounded in bytes. It holds a share of a {@link HistoricalListBudget} until it is {@link #sent}. */
+/** One page of a list as it was, bounded in bytes. It holds a share of a {@link HistoricalListMemoryBudget} until it is {@link #sent}. */
 public final class HistoricalListPage {
     /** A list with a {@code limit} ends its page at this size, as Kubernetes allows. */
     private static final long PAGE_BYTES = 4 << 20;
@@ -20,7 +20,7 @@ public final class HistoricalListPage {
     private final long limit;
     private final Predicate<StoredObject> selected;
     private final long largest;
-    private final HistoricalListBudget.Share share;
+    private final HistoricalListMemoryBudget.Share share;
     private final List<StoredObject> objects = new ArrayList<>();
     private long bytes;
     private boolean more;
@@ -31,7 +31,7 @@ public final class HistoricalListPage {
             Revision revision,
             long limit,
             Predicate<StoredObject> selected,
-            HistoricalListBudget budget,
+            HistoricalListMemoryBudget budget,
             String user) {
         this.store = store;
         this.revision = revision;

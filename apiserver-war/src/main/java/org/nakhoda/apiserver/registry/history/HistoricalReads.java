@@ -7,8 +7,8 @@ import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.api.status.ApiException;
-import org.nakhoda.apiserver.registry.watch.ReadRevision;
-import org.nakhoda.apiserver.registry.watch.WatchGuard;
+import org.nakhoda.apiserver.registry.watch.AccessPeriodGuard;
+import org.nakhoda.apiserver.registry.watch.RequestedResourceVersion;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.RequestInfo;
 import org.nakhoda.apiserver.security.authz.Authorizer;
@@ -26,8 +26,8 @@ public final class HistoricalReads {
     private final HistoryReadScope reading;
     private final Authorizer authorizer;
     private final InstantSource clock;
-    private final HistoricalListBudget budget =
-            new HistoricalListBudget(Runtime.getRuntime().maxMemory() / 8);
+    private final HistoricalListMemoryBudget budget =
+            new HistoricalListMemoryBudget(Runtime.getRuntime().maxMemory() / 8);
 
     /** @param authorizer decides who may see the past; it may allow less than the one that decides about the present */
     public HistoricalReads(ClusterStore store, Authorizer authorizer, InstantSource clock) {
@@ -38,8 +38,8 @@ public final class HistoricalReads {
     }
 
     /** For a request that may name a {@code resourceVersion} or a continue token. */
-    public WatchGuard guard(ApiRequest request, RequestInfo target, ResourceType type) {
-        return new RevisionGuard(store, authorizer, request, target, type);
+    public AccessPeriodGuard guard(ApiRequest request, RequestInfo target, ResourceType type) {
+        return new ResourceVersionAccessGuard(store, authorizer, request, target, type);
     }
 
     /**
@@ -66,8 +66,8 @@ public final class HistoricalReads {
             Revision revision = revision(past, request, new ResourceKey(type.resource(), namespace, name), moment);
             return past
                     .listAt(type.storageResource(), namespace, name, revision)
-                    .orElseThrow(
-                            () -> RevisionResolver.gone(past, type.storageResource(), namespace, PARAMETER, revision))
+                    .orElseThrow(() ->
+                            PointInTimeResolver.gone(past, type.storageResource(), namespace, PARAMETER, revision))
                     .objects()
                     .stream()
                     .findFirst();
@@ -104,7 +104,7 @@ public final class HistoricalReads {
                     request.caller().name());
             try {
                 if (!past.scanAt(type.storageResource(), namespace, "", revision, paging.after, page::add)) {
-                    throw RevisionResolver.gone(past, type.storageResource(), namespace, PARAMETER, revision);
+                    throw PointInTimeResolver.gone(past, type.storageResource(), namespace, PARAMETER, revision);
                 }
                 return page;
             } catch (RuntimeException e) {
@@ -115,15 +115,17 @@ public final class HistoricalReads {
     }
 
     private static RestoreTarget moment(ApiRequest request) {
-        RestoreTarget asked = RevisionResolver.parameter(request, PARAMETER).orElseThrow();
-        if (ReadRevision.parameter(request).filter(other -> other.value() != 0).isPresent()) {
+        RestoreTarget asked = PointInTimeResolver.parameter(request, PARAMETER).orElseThrow();
+        if (RequestedResourceVersion.parameter(request)
+                .filter(other -> other.value() != 0)
+                .isPresent()) {
             throw ApiException.badRequest("asOf and resourceVersion cannot be used together");
         }
         return asked;
     }
 
     private Revision revision(HistoryReader past, ApiRequest request, ResourceKey key, RestoreTarget moment) {
-        Revision revision = RevisionResolver.revision(past, moment, PARAMETER, clock);
+        Revision revision = PointInTimeResolver.revision(past, moment, PARAMETER, clock);
         new HistoryAccessFilter(authorizer, request.caller(), past).requireThen(key, revision);
         return revision;
     }

@@ -9,7 +9,7 @@ import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.request.ApiRequest;
-import org.nakhoda.apiserver.request.representation.StoredShape;
+import org.nakhoda.apiserver.request.representation.StoredToServedConverter;
 import org.nakhoda.apiserver.security.authz.Authorizer;
 import org.nakhoda.config.backup.RestoreTarget;
 import org.nakhoda.config.backup.WriteOrigin;
@@ -49,8 +49,8 @@ final class ObjectDiff {
         if (!subject.isOneObject()) {
             throw ApiException.badRequest("resource and name are required to identify the object to compare");
         }
-        Optional<RestoreTarget> from = RevisionResolver.parameter(request, "from");
-        RestoreTarget to = RevisionResolver.parameter(request, "to").orElse(new RestoreTarget.Newest());
+        Optional<RestoreTarget> from = PointInTimeResolver.parameter(request, "from");
+        RestoreTarget to = PointInTimeResolver.parameter(request, "to").orElse(new RestoreTarget.Newest());
         List<State> states = reading.of(past -> {
             HistoryAccessFilter sight = new HistoryAccessFilter(authorizer, request.caller(), past);
             sight.require(subject.key());
@@ -80,10 +80,11 @@ final class ObjectDiff {
 
     private State state(
             HistoryReader past, HistoryAccessFilter sight, ResourceKey key, RestoreTarget moment, String parameter) {
-        Revision revision = RevisionResolver.revision(past, moment, parameter, clock);
+        Revision revision = PointInTimeResolver.revision(past, moment, parameter, clock);
         sight.requireThen(key, revision);
         ListResult listing = past.listAt(key.resource(), key.namespace(), key.name(), revision)
-                .orElseThrow(() -> RevisionResolver.gone(past, key.resource(), key.namespace(), parameter, revision));
+                .orElseThrow(
+                        () -> PointInTimeResolver.gone(past, key.resource(), key.namespace(), parameter, revision));
         return new State(
                 revision,
                 listing.objects().stream().findFirst(),
@@ -97,7 +98,7 @@ final class ObjectDiff {
         return state.object
                 .map(StoredObject::json)
                 .map(json -> subject.type()
-                        .<JsonNode>map(type -> StoredShape.tree(type, json))
+                        .<JsonNode>map(type -> StoredToServedConverter.tree(type, json))
                         .orElseGet(() -> Json.parseRepeating(json)))
                 .orElse(MissingNode.getInstance());
     }

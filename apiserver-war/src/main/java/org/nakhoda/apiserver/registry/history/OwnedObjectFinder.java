@@ -79,7 +79,7 @@ final class OwnedObjectFinder {
     }
 
     private static long asParent(ResourceType type, ResourceKey key) {
-        return new ObjectRef(key.resource().group(), type.kind(), key.namespace(), key.name()).asParent();
+        return new ReferencedObjectName(key.resource().group(), type.kind(), key.namespace(), key.name()).asParent();
     }
 
     /** @param namespace empty for everywhere */
@@ -91,7 +91,7 @@ final class OwnedObjectFinder {
         for (GroupResource resource : resources) {
             for (StoredObject object : store.list(resource, namespace).objects()) {
                 for (JsonNode owner : owners(object.json())) {
-                    long parent = ObjectRef.by(owner, object.key().namespace(), catalogue)
+                    long parent = ReferencedObjectName.by(owner, object.key().namespace(), catalogue)
                             .asParent();
                     children.computeIfAbsent(parent, none -> new ArrayList<>()).add(object.key());
                 }

@@ -74,7 +74,10 @@ public final class WriteOriginIndexer {
         }
         String namespace = object.path("metadata").path("namespace").asString("");
         return new WriteOrigin(
-                user, manager, ObjectRef.by(parent, namespace, catalogue).asParent(), false);
+                user,
+                manager,
+                ReferencedObjectName.by(parent, namespace, catalogue).asParent(),
+                false);
     }
 
     /** The controller, else the first. */

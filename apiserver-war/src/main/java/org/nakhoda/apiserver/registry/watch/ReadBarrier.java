@@ -60,14 +60,14 @@ public final class ReadBarrier {
         long begin = System.nanoTime();
         while (asked.isAfter(store.revision())) {
             if (store.epoch().isPresent() || System.nanoTime() - begin >= LONGEST.toNanos()) {
-                ReadRevision.notAfter(asked, store.revision());
+                RequestedResourceVersion.notAfter(asked, store.revision());
                 return;
             }
             try {
                 TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw ReadRevision.tooLarge(asked, store.revision());
+                throw RequestedResourceVersion.tooLarge(asked, store.revision());
             }
         }
     }

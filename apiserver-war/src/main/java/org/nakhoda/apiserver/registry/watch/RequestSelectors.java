@@ -11,7 +11,7 @@ import org.nakhoda.api.selector.InvalidSelectorException;
 import org.nakhoda.api.selector.LabelSelector;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.request.ApiRequest;
-import org.nakhoda.apiserver.request.representation.StoredShape;
+import org.nakhoda.apiserver.request.representation.StoredToServedConverter;
 import org.nakhoda.db.store.StoredObject;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -116,6 +116,6 @@ public record RequestSelectors(LabelSelector labels, FieldSelector fields, Resou
     }
 
     private String read(String field, StoredObject object) {
-        return type.selectableFields().get(field).apply(StoredShape.tree(type, object.json()));
+        return type.selectableFields().get(field).apply(StoredToServedConverter.tree(type, object.json()));
     }
 }

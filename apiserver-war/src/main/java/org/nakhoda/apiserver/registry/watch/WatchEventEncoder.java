@@ -6,7 +6,7 @@ import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.api.status.ApiException;
-import org.nakhoda.apiserver.request.representation.StoredShape;
+import org.nakhoda.apiserver.request.representation.StoredToServedConverter;
 import org.nakhoda.apiserver.request.representation.WatchEventType;
 import org.nakhoda.apiserver.request.representation.WatchEventWriter;
 import org.nakhoda.db.store.StoreEvent;
@@ -21,9 +21,9 @@ final class WatchEventEncoder {
     private final ResourceType type;
     private final WatchEventWriter writer;
     private final RequestSelectors selection;
-    private final WatchGuard guard;
+    private final AccessPeriodGuard guard;
 
-    WatchEventEncoder(ResourceType type, WatchEventWriter writer, RequestSelectors selection, WatchGuard guard) {
+    WatchEventEncoder(ResourceType type, WatchEventWriter writer, RequestSelectors selection, AccessPeriodGuard guard) {
         this.guard = guard;
         this.type = type;
         this.writer = writer;
@@ -43,11 +43,11 @@ final class WatchEventEncoder {
 
     /** Whether another server is asked for the shape of objects. */
     boolean areConvertedElsewhere() {
-        return StoredShape.isReadTogether(type);
+        return StoredToServedConverter.isReadTogether(type);
     }
 
     private byte[] shaped(StoredObject object) {
-        return StoredShape.read(type, object.json());
+        return StoredToServedConverter.read(type, object.json());
     }
 
     /** @throws ApiException if the object cannot be shown in the watch's version */
@@ -81,7 +81,8 @@ final class WatchEventEncoder {
                 && type.conversion().isExcerpt()
                 && event.type() == StoreEvent.Type.MODIFIED
                 && event.previous() != null
-                && Arrays.equals(shaped(event.object()), StoredShape.at(event.revision(), shaped(event.previous())));
+                && Arrays.equals(
+                        shaped(event.object()), StoredToServedConverter.at(event.revision(), shaped(event.previous())));
     }
 
     /**
@@ -105,7 +106,7 @@ final class WatchEventEncoder {
         if (event.type() == StoreEvent.Type.DELETED && selection.matches(event.object()) || event.previous() == null) {
             return shaped(event.object());
         }
-        return StoredShape.at(event.revision(), shaped(event.previous()));
+        return StoredToServedConverter.at(event.revision(), shaped(event.previous()));
     }
 
     /** @param initialEnd whether this is the mark after the initial events */

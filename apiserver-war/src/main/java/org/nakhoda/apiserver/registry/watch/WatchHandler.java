@@ -17,8 +17,8 @@ import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.ApiResponse.Body;
 import org.nakhoda.apiserver.request.RequestInfo;
-import org.nakhoda.apiserver.request.representation.Representation;
-import org.nakhoda.apiserver.request.representation.StoredShape;
+import org.nakhoda.apiserver.request.representation.NegotiatedRepresentation;
+import org.nakhoda.apiserver.request.representation.StoredToServedConverter;
 import org.nakhoda.apiserver.request.representation.WatchEventWriter;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.CompactedException;
@@ -45,10 +45,11 @@ public final class WatchHandler {
     /**
      * @throws ApiException if the request cannot be read
      */
-    public ApiResponse handle(ApiRequest request, RequestInfo target, ResourceType type, WatchGuard guard) {
-        WatchEventWriter writer = Representation.negotiate(request, type).events(type, request);
+    public ApiResponse handle(ApiRequest request, RequestInfo target, ResourceType type, AccessPeriodGuard guard) {
+        WatchEventWriter writer =
+                NegotiatedRepresentation.negotiate(request, type).events(type, request);
         RequestSelectors selection = RequestSelectors.of(request, type).named(target.name());
-        Optional<Revision> asked = ReadRevision.parameter(request);
+        Optional<Revision> asked = RequestedResourceVersion.parameter(request);
         boolean bookmarks = request.flag("allowWatchBookmarks");
         InitialEvents initial = initialEvents(request, asked);
         WatchEventEncoder frames = new WatchEventEncoder(type, writer, selection, guard);
@@ -72,7 +73,7 @@ public final class WatchHandler {
             InitialEvents initial,
             boolean bookmarks,
             WatchEventEncoder frames,
-            WatchGuard guard,
+            AccessPeriodGuard guard,
             Duration timeout) {
         GroupResource resource = type.storageResource();
         try {
@@ -90,8 +91,8 @@ public final class WatchHandler {
         try {
             if (initial != InitialEvents.NONE) {
                 ListResult listing = store.list(resource, target.namespace());
-                if (StoredShape.isReadTogether(type)) {
-                    StoredShape.readAll(
+                if (StoredToServedConverter.isReadTogether(type)) {
+                    StoredToServedConverter.readAll(
                             type,
                             listing.objects().stream().map(StoredObject::json).toList());
                 }
@@ -113,16 +114,16 @@ public final class WatchHandler {
         String match = request.parameter("resourceVersionMatch").orElse("");
         List<StatusCause> faults = new ArrayList<>(0);
         if (sent && !match.equals("NotOlderThan")) {
-            faults.add(ReadRevision.forbidden(
+            faults.add(RequestedResourceVersion.forbidden(
                     "resourceVersionMatch", "sendInitialEvents requires setting resourceVersionMatch to NotOlderThan"));
         }
         if (!sent && !match.isEmpty()) {
-            faults.add(ReadRevision.forbidden(
+            faults.add(RequestedResourceVersion.forbidden(
                     "resourceVersionMatch",
                     "resourceVersionMatch is forbidden for watch unless sendInitialEvents is provided"));
         }
         if (!faults.isEmpty()) {
-            throw ReadRevision.invalid(faults);
+            throw RequestedResourceVersion.invalid(faults);
         }
         if (!sent) {
             return fromNow ? InitialEvents.OBJECTS : InitialEvents.NONE;

@@ -183,7 +183,7 @@ final class WatchResponseStream implements FrameSource {
         }
         if (done.state() != WatchStream.State.OPEN) {
             if (done.state() == WatchStream.State.OVERRUN) {
-                frames.error(ReadRevision.expired(reached), out);
+                frames.error(RequestedResourceVersion.expired(reached), out);
             }
             ended = true;
             return;

@@ -82,7 +82,7 @@ public final class CanonicalEncoder implements ObjectIndexer {
                 revisionAt,
                 labels(metadata),
                 fields,
-                CacheCost.of(type.storageResource(), bytes, fields));
+                InformerHeapEstimate.of(type.storageResource(), bytes, fields));
     }
 
     private static void write(JsonGenerator json, String field, JsonNode value) {
@@ -103,7 +103,7 @@ public final class CanonicalEncoder implements ObjectIndexer {
                 metadata.path("uid").asString(""),
                 labels(metadata),
                 fields,
-                CacheCost.of(key.resource(), bytes, fields));
+                InformerHeapEstimate.of(key.resource(), bytes, fields));
     }
 
     /**

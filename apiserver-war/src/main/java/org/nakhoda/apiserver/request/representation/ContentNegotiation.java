@@ -12,8 +12,10 @@ import org.nakhoda.apiserver.request.ApiRequest;
 
 /** Kubernetes' negotiation: the first acceptable of the media types that the client lists, best quality first. */
 final class ContentNegotiation {
-    private static final Representation YAML = new Representation(WholeShape.INSTANCE, WireFormat.YAML);
-    private static final Representation PROTOBUF = new Representation(WholeShape.INSTANCE, WireFormat.PROTOBUF);
+    private static final NegotiatedRepresentation YAML =
+            new NegotiatedRepresentation(FullObjectShape.INSTANCE, WireFormat.YAML);
+    private static final NegotiatedRepresentation PROTOBUF =
+            new NegotiatedRepresentation(FullObjectShape.INSTANCE, WireFormat.PROTOBUF);
     /** Clients repeat a handful of Accept headers; made-up ones must not fill the memory. */
     private static final int MAX_CACHED = 200;
 
@@ -27,15 +29,16 @@ final class ContentNegotiation {
      * @param best for a kind that has a protobuf form; null if nothing is acceptable
      * @param withoutMessage for a kind that has none; null if nothing is acceptable
      */
-    private record Choice(Representation best, Representation withoutMessage) {}
+    private record Choice(NegotiatedRepresentation best, NegotiatedRepresentation withoutMessage) {}
 
     /**
      * @throws ApiException NOT_ACCEPTABLE
      */
-    static Representation of(ApiRequest request, String apiVersion, String kind) {
+    static NegotiatedRepresentation of(ApiRequest request, String apiVersion, String kind) {
         String accept = request.headers().get("accept");
-        Representation chosen =
-                accept == null || accept.isEmpty() ? Representation.JSON : chosen(choice(accept), apiVersion, kind);
+        NegotiatedRepresentation chosen = accept == null || accept.isEmpty()
+                ? NegotiatedRepresentation.JSON
+                : chosen(choice(accept), apiVersion, kind);
         return request.query().containsKey("pretty") && request.flag("pretty") ? chosen.pretty() : chosen;
     }
 
@@ -45,14 +48,14 @@ final class ContentNegotiation {
                 || accept.isEmpty()
                 || MediaRange.list(accept).stream()
                         .flatMap(range -> offered(range).stream())
-                        .anyMatch(Representation::whole);
+                        .anyMatch(NegotiatedRepresentation::whole);
         if (!whole) {
             throw notAcceptable();
         }
     }
 
-    private static Representation chosen(Choice choice, String apiVersion, String kind) {
-        Representation chosen = choice.best;
+    private static NegotiatedRepresentation chosen(Choice choice, String apiVersion, String kind) {
+        NegotiatedRepresentation chosen = choice.best;
         if (chosen != null && needsMessage(chosen) && !ProtobufEncoder.knows(apiVersion, kind)) {
             chosen = choice.withoutMessage;
         }
@@ -65,7 +68,7 @@ final class ContentNegotiation {
     private static Choice choice(String accept) {
         Choice known = CACHE.get(accept);
         if (known == null) {
-            List<Representation> acceptable = MediaRange.list(accept).stream()
+            List<NegotiatedRepresentation> acceptable = MediaRange.list(accept).stream()
                     .flatMap(range -> offered(range).stream())
                     .toList();
             known = new Choice(
@@ -82,7 +85,7 @@ final class ContentNegotiation {
     }
 
     /** Metadata has the same message for all kinds. */
-    private static boolean needsMessage(Representation representation) {
+    private static boolean needsMessage(NegotiatedRepresentation representation) {
         return representation.protobuf() && representation.whole();
     }
 
@@ -95,10 +98,10 @@ final class ContentNegotiation {
         return ApiException.of(Reason.NOT_ACCEPTABLE, "only the following media types are accepted: " + formats);
     }
 
-    private static Optional<Representation> offered(MediaRange range) {
-        Representation whole =
+    private static Optional<NegotiatedRepresentation> offered(MediaRange range) {
+        NegotiatedRepresentation whole =
                 switch (range.type()) {
-                    case "application/json", "application/*", "*/*" -> Representation.JSON;
+                    case "application/json", "application/*", "*/*" -> NegotiatedRepresentation.JSON;
                     case "application/yaml" -> YAML;
                     case ProtobufDecoder.MEDIA_TYPE -> PROTOBUF;
                     default -> null;
@@ -124,9 +127,10 @@ final class ContentNegotiation {
         return switch (as) {
             case "Table" ->
                 whole.protobuf() ? Optional.empty() : Optional.of(whole.as(new TableShape("meta.k8s.io/" + version)));
-            case "PartialObjectMetadata" -> Optional.of(whole.as(new MetadataShape("meta.k8s.io/" + version, false)));
+            case "PartialObjectMetadata" ->
+                Optional.of(whole.as(new PartialMetadataShape("meta.k8s.io/" + version, false)));
             case "PartialObjectMetadataList" ->
-                Optional.of(whole.as(new MetadataShape("meta.k8s.io/" + version, true)));
+                Optional.of(whole.as(new PartialMetadataShape("meta.k8s.io/" + version, true)));
             default -> Optional.empty();
         };
     }

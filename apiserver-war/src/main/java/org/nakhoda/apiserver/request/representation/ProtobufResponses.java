@@ -10,7 +10,7 @@ import org.nakhoda.apiserver.request.ApiResponse.Body;
 final class ProtobufResponses {
     private ProtobufResponses() {}
 
-    static byte[] envelope(ResourceType type, PlainShape shape, byte[] message) {
+    static byte[] envelope(ResourceType type, ObjectListShape shape, byte[] message) {
         return ProtobufEncoder.envelope(shape.apiVersion(type), shape.kind(type), message);
     }
 
@@ -18,7 +18,7 @@ final class ProtobufResponses {
      * The length of all items stands before the first, so the items are looked at twice. Most come from memory then; those
      * that do not are made again, which is cheaper than holding a list of any length.
      */
-    static Body list(ResourceType type, PlainShape shape, TableListMetadata position, List<byte[]> objects) {
+    static Body list(ResourceType type, ObjectListShape shape, TableListMetadata position, List<byte[]> objects) {
         long items = 0;
         for (byte[] object : objects) {
             byte[] message = shape.message(type, object);

@@ -9,9 +9,9 @@ import tools.jackson.databind.node.ObjectNode;
 /** One {@code WatchEvent} message after the other, each with its length before it. */
 final class ProtobufWatchEventWriter implements WatchEventWriter {
     private final ResourceType type;
-    private final PlainShape shape;
+    private final ObjectListShape shape;
 
-    ProtobufWatchEventWriter(ResourceType type, PlainShape shape) {
+    ProtobufWatchEventWriter(ResourceType type, ObjectListShape shape) {
         this.type = type;
         this.shape = shape;
     }

@@ -8,10 +8,10 @@ import org.nakhoda.apiserver.request.ApiResponse.Writer;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Which part of objects a client sees. Objects come in as JSON, in the shape of their kind (see {@link StoredShape}), and go out
+ * Which part of objects a client sees. Objects come in as JSON, in the shape of their kind (see {@link StoredToServedConverter}), and go out
  * as JSON.
  */
-sealed interface ResponseShape permits PlainShape, TableShape {
+sealed interface ResponseShape permits ObjectListShape, TableShape {
     /**
      * Clients that want metadata alone say whether of an object or of a list.
      *

@@ -28,14 +28,15 @@ final class TableShape implements ResponseShape {
     @Override
     public byte[] object(ResourceType type, byte[] object, ApiRequest request) {
         TableWriter table = writer(type, request);
-        return LargeDecodeLimiter.apply(object, bytes -> one(table, StoredShape.parse(bytes)));
+        return LargeDecodeLimiter.apply(object, bytes -> one(table, StoredToServedConverter.parse(bytes)));
     }
 
     @Override
     public Writer list(ResourceType type, TableListMetadata position, List<byte[]> objects, ApiRequest request) {
         TableWriter table = writer(type, request);
         Iterable<String> rows = () -> objects.stream()
-                .map(object -> LargeDecodeLimiter.apply(object, bytes -> table.row(StoredShape.parse(bytes))))
+                .map(object ->
+                        LargeDecodeLimiter.apply(object, bytes -> table.row(StoredToServedConverter.parse(bytes))))
                 .iterator();
         return out -> table.writeRows(out, rows, position);
     }
@@ -58,7 +59,7 @@ final class TableShape implements ResponseShape {
                                 new Row(type, apiVersion, include, headers, now.getEpochSecond()),
                                 bytes -> one(
                                         new TableWriter(type, apiVersion, include, headers, now),
-                                        StoredShape.parse(bytes)));
+                                        StoredToServedConverter.parse(bytes)));
             }
 
             @Override

@@ -8,7 +8,7 @@ import tools.jackson.databind.node.ObjectNode;
 public interface WatchEventWriter {
     String contentType();
 
-    /** @param object in the shape of the watch's kind (see {@link StoredShape#read}) */
+    /** @param object in the shape of the watch's kind (see {@link StoredToServedConverter#read}) */
     void object(WatchEventType event, byte[] object, ByteArrayOutputStream out);
 
     /** @param mark kind, apiVersion and metadata only */

@@ -16,11 +16,12 @@ import org.nakhoda.config.settings.AuditSettings;
 
 /** Hands each event to the log and the webhook, waits for the log if its mode says so, and counts. */
 final class AuditDispatcher {
-    private static final AuditBackend.Batching OF_LOG = new AuditBackend.Batching(10_000, 1_000, Duration.ZERO);
+    private static final BufferedAuditBackend.Batching OF_LOG =
+            new BufferedAuditBackend.Batching(10_000, 1_000, Duration.ZERO);
 
-    private final Optional<AuditBackend> log;
-    private final Optional<AuditBackend> webhook;
-    private final List<AuditBackend> all;
+    private final Optional<BufferedAuditBackend> log;
+    private final Optional<BufferedAuditBackend> webhook;
+    private final List<BufferedAuditBackend> all;
     private final AuditSettings.Mode mode;
     private final LongAdder events = new LongAdder();
     private final LongAdder rejected = new LongAdder();
@@ -28,10 +29,10 @@ final class AuditDispatcher {
 
     AuditDispatcher(AuditSettings settings, Optional<AuditSink> log, Optional<AuditSink> webhook, Executor executor) {
         AuditSettings.Webhook hook = settings.webhook();
-        AuditBackend.Batching ofWebhook =
-                new AuditBackend.Batching(hook.bufferSize(), hook.batchSize(), hook.batchWait());
-        this.log = log.map(sink -> new AuditBackend("log", sink, OF_LOG, executor));
-        this.webhook = webhook.map(sink -> new AuditBackend("webhook", sink, ofWebhook, executor));
+        BufferedAuditBackend.Batching ofWebhook =
+                new BufferedAuditBackend.Batching(hook.bufferSize(), hook.batchSize(), hook.batchWait());
+        this.log = log.map(sink -> new BufferedAuditBackend("log", sink, OF_LOG, executor));
+        this.webhook = webhook.map(sink -> new BufferedAuditBackend("webhook", sink, ofWebhook, executor));
         this.all = Stream.concat(this.log.stream(), this.webhook.stream()).toList();
         this.mode = log.isPresent() ? settings.log().mode() : AuditSettings.Mode.BATCH;
         for (AuditLevel level : AuditLevel.values()) {
@@ -87,6 +88,6 @@ final class AuditDispatcher {
     }
 
     void close() {
-        all.forEach(AuditBackend::close);
+        all.forEach(BufferedAuditBackend::close);
     }
 }

@@ -26,7 +26,7 @@ final class AuditLogFile implements AuditSink {
     private final Path file;
     private final boolean standardOutput;
     private final long largest;
-    private final RotatedLogs rotated;
+    private final RotatedAuditLogs rotated;
     private final Object writing = new Object();
 
     /** No channel, which an interrupt of one request's thread would close for all. Null while the file is not open. */
@@ -47,7 +47,7 @@ final class AuditLogFile implements AuditSink {
                 standardOutput || Files.isSymbolicLink(file) || Files.exists(file) && !Files.isRegularFile(file);
         this.largest =
                 foreign || settings.maxMegabytes() == 0 ? Long.MAX_VALUE : settings.maxMegabytes() * 1024L * 1024;
-        this.rotated = new RotatedLogs(file, settings, executor, clock);
+        this.rotated = new RotatedAuditLogs(file, settings, executor, clock);
     }
 
     /** Makes the file and its folder, or says why it cannot be written. */
@@ -56,7 +56,7 @@ final class AuditLogFile implements AuditSink {
             return;
         }
         try {
-            RotatedLogs.createPrivate(file);
+            RotatedAuditLogs.createPrivate(file);
             if (Files.isDirectory(file) || !Files.isWritable(file)) {
                 faults.accept("must be a file that the master may write");
             } else {
@@ -107,7 +107,7 @@ final class AuditLogFile implements AuditSink {
             out = new FileOutputStream(FileDescriptor.out);
             return;
         }
-        RotatedLogs.createPrivate(file);
+        RotatedAuditLogs.createPrivate(file);
         out = new FileOutputStream(file.toFile(), true);
         size = Files.size(file);
         if (size > 0 && endsWithinALine()) {

@@ -27,35 +27,35 @@ final class AuditPolicyFile {
 
     /** @return of no use if there were faults */
     static AuditPolicy read(Path file, Consumer<String> faults) {
-        return ConfigField.read(file, faults).map(AuditPolicyFile::policy).orElse(AuditPolicy.NONE);
+        return ConfigFileField.read(file, faults).map(AuditPolicyFile::policy).orElse(AuditPolicy.NONE);
     }
 
-    private static AuditPolicy policy(ConfigField policy) {
+    private static AuditPolicy policy(ConfigFileField policy) {
         policy.only(OF_POLICY);
         policy.get("apiVersion").oneOf(List.of(AuditEventFields.API_VERSION));
         policy.get("kind").oneOf(List.of("Policy"));
         AuditDecision general = treatment(policy, AuditLevel.NONE, AuditDecision.NONE);
-        List<ConfigField> rules = policy.get("rules").items();
+        List<ConfigFileField> rules = policy.get("rules").items();
         if (rules.isEmpty()) {
             policy.get("rules").fault("must have at least one rule, such as {level: Metadata}");
         }
         return new AuditPolicy(rules.stream().map(rule -> rule(rule, general)).toList());
     }
 
-    private static AuditDecision treatment(ConfigField owner, AuditLevel level, AuditDecision general) {
+    private static AuditDecision treatment(ConfigFileField owner, AuditLevel level, AuditDecision general) {
         Set<AuditStage> omitted = EnumSet.noneOf(AuditStage.class);
         omitted.addAll(general.omittedStages());
-        for (ConfigField stage : owner.get("omitStages").items()) {
+        for (ConfigFileField stage : owner.get("omitStages").items()) {
             stage.oneOf(List.of(AuditStage.values())).ifPresent(omitted::add);
         }
         return new AuditDecision(level, omitted, owner.get("omitManagedFields").flag(general.omitsManagedFields()));
     }
 
-    private static AuditPolicyRule rule(ConfigField field, AuditDecision general) {
+    private static AuditPolicyRule rule(ConfigFileField field, AuditDecision general) {
         field.only(OF_RULE);
         AuditLevel level =
                 field.get("level").oneOf(List.of(AuditLevel.values())).orElse(AuditLevel.NONE);
-        ConfigField urls = field.get("nonResourceURLs");
+        ConfigFileField urls = field.get("nonResourceURLs");
         AuditPolicyRule rule = new AuditPolicyRule(
                 treatment(field, level, general),
                 field.get("users").texts(),
@@ -73,7 +73,7 @@ final class AuditPolicyFile {
         return rule;
     }
 
-    private static AuditPolicyRule.GroupResources group(ConfigField field) {
+    private static AuditPolicyRule.GroupResources group(ConfigFileField field) {
         field.only(OF_GROUP);
         String group = field.get("group").text();
         if (!group.isEmpty() && !group.equals(AuditPolicyRule.ANY) && NameValidation.subdomain(group) != null) {
@@ -87,7 +87,7 @@ final class AuditPolicyFile {
         return new AuditPolicyRule.GroupResources(group, resources, names);
     }
 
-    private static String url(ConfigField field) {
+    private static String url(ConfigFileField field) {
         String url = field.text();
         int star = url.indexOf(AuditPolicyRule.ANY);
         if (!url.equals(AuditPolicyRule.ANY) && !url.startsWith("/") || star >= 0 && star < url.length() - 1) {

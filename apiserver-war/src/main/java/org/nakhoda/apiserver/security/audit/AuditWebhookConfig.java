@@ -50,13 +50,14 @@ final class AuditWebhookConfig {
 
     /** @return empty, or of no use, if there were faults */
     static Optional<AuditWebhook.Server> read(Path file, Executor executor, Consumer<String> faults) {
-        return ConfigField.read(file, faults).flatMap(config -> new AuditWebhookConfig(file).server(config, executor));
+        return ConfigFileField.read(file, faults)
+                .flatMap(config -> new AuditWebhookConfig(file).server(config, executor));
     }
 
-    private Optional<AuditWebhook.Server> server(ConfigField config, Executor executor) {
+    private Optional<AuditWebhook.Server> server(ConfigFileField config, Executor executor) {
         return named(config, "context", config.get("current-context")).flatMap(context -> {
-            ConfigField name = context.get("user");
-            Optional<ConfigField> user = name.text().isEmpty() ? Optional.empty() : named(config, "user", name);
+            ConfigFileField name = context.get("user");
+            Optional<ConfigFileField> user = name.text().isEmpty() ? Optional.empty() : named(config, "user", name);
             user.ifPresent(found -> found.only(OF_USER));
             Optional<KeyManager> identity = user.flatMap(this::identity);
             Optional<AuditWebhook.Authorization> authorization = user.flatMap(this::authorization);
@@ -70,9 +71,9 @@ final class AuditWebhookConfig {
         });
     }
 
-    private static Optional<ConfigField> named(ConfigField config, String kind, ConfigField reference) {
+    private static Optional<ConfigFileField> named(ConfigFileField config, String kind, ConfigFileField reference) {
         String name = reference.text();
-        for (ConfigField entry : config.get(kind + "s").items()) {
+        for (ConfigFileField entry : config.get(kind + "s").items()) {
             if (entry.get("name").text().equals(name)) {
                 return Optional.of(entry.get(kind));
             }
@@ -81,7 +82,7 @@ final class AuditWebhookConfig {
         return Optional.empty();
     }
 
-    private static Optional<URI> uri(ConfigField server, boolean withSecret) {
+    private static Optional<URI> uri(ConfigFileField server, boolean withSecret) {
         try {
             URI uri = HttpRequest.newBuilder(new URI(server.text())).build().uri();
             if (withSecret && !uri.getScheme().equalsIgnoreCase("https")) {
@@ -94,7 +95,7 @@ final class AuditWebhookConfig {
         }
     }
 
-    private Optional<HttpClient> client(ConfigField cluster, Optional<KeyManager> identity, Executor executor) {
+    private Optional<HttpClient> client(ConfigFileField cluster, Optional<KeyManager> identity, Executor executor) {
         ExtensionClient.Peer peer = new ExtensionClient.Peer(
                 cluster.get("tls-server-name").text(),
                 new String(content(cluster, "certificate-authority"), StandardCharsets.UTF_8),
@@ -108,7 +109,7 @@ final class AuditWebhookConfig {
         }
     }
 
-    private Optional<KeyManager> identity(ConfigField user) {
+    private Optional<KeyManager> identity(ConfigFileField user) {
         byte[] certificate = content(user, "client-certificate");
         byte[] key = content(user, "client-key");
         if (certificate.length == 0 && key.length == 0) {
@@ -123,8 +124,8 @@ final class AuditWebhookConfig {
     }
 
     /** A token's file is read for each batch: somebody else renews it. */
-    private Optional<AuditWebhook.Authorization> authorization(ConfigField user) {
-        ConfigField tokenFile = user.get("tokenFile");
+    private Optional<AuditWebhook.Authorization> authorization(ConfigFileField user) {
+        ConfigFileField tokenFile = user.get("tokenFile");
         if (contentOfFile(tokenFile).length > 0) {
             Path renewed = file.resolveSibling(tokenFile.text());
             return Optional.of(() -> "Bearer " + Files.readString(renewed).strip());
@@ -141,8 +142,8 @@ final class AuditWebhookConfig {
     }
 
     /** What stands in {@code NAME-data}, or else in the file that {@code NAME} names. */
-    private byte[] content(ConfigField owner, String name) {
-        ConfigField data = owner.get(name + "-data");
+    private byte[] content(ConfigFileField owner, String name) {
+        ConfigFileField data = owner.get(name + "-data");
         String encoded = data.text().replaceAll("\\s", "");
         if (encoded.isEmpty()) {
             return contentOfFile(owner.get(name));
@@ -155,7 +156,7 @@ final class AuditWebhookConfig {
         }
     }
 
-    private byte[] contentOfFile(ConfigField field) {
+    private byte[] contentOfFile(ConfigFileField field) {
         String name = field.text();
         if (!name.isEmpty()) {
             try {
@@ -165,7 +166,7 @@ final class AuditWebhookConfig {
                 }
                 field.fault("the file is empty");
             } catch (IOException e) {
-                field.fault(ConfigField.unreadable(e));
+                field.fault(ConfigFileField.unreadable(e));
             }
         }
         return new byte[0];

@@ -21,7 +21,7 @@ public interface Authenticator {
      * What a request shows of its caller. Any may be null.
      *
      * @param impersonated whom the caller wants to act as; see {@code Impersonation}
-     * @param forwardedCaller for whom a master says that it sends the request on; see {@link ForwardedCaller}
+     * @param forwardedCaller for whom a master says that it sends the request on; see {@link ForwardedCallerHeader}
      * @param known whom this server has recognized before authentication, by a session; nothing that a client sends sets it
      */
     record Credentials(

@@ -55,7 +55,7 @@ public final class ServiceAccountTokenAuthenticator implements Authenticator {
     private static final String EXTRA = "authentication.kubernetes.io/";
 
     private final ClusterStore store;
-    private final VerificationKeys keys;
+    private final TokenVerificationKeys keys;
     private final String issuer;
     private final List<String> apiAudiences;
     private final Clock clock;
@@ -68,7 +68,7 @@ public final class ServiceAccountTokenAuthenticator implements Authenticator {
      */
     public ServiceAccountTokenAuthenticator(
             ClusterStore store,
-            VerificationKeys keys,
+            TokenVerificationKeys keys,
             String issuer,
             List<String> apiAudiences,
             Clock clock,

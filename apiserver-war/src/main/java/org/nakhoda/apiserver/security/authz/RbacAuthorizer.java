@@ -33,10 +33,10 @@ public final class RbacAuthorizer implements Authorizer, AutoCloseable {
     @GuardedBy("rebuilding")
     private final List<ResourceWatcher> followers;
 
-    private volatile RbacPolicy policy = new RbacPolicy(Map.of());
+    private volatile CompiledRbacPolicy policy = new CompiledRbacPolicy(Map.of());
 
     public RbacAuthorizer(ClusterStore store) {
-        this.followers = RbacPolicy.SOURCES.stream()
+        this.followers = CompiledRbacPolicy.SOURCES.stream()
                 .map(resource -> new ResourceWatcher(store, resource, new RolesAndBindings()))
                 .toList();
     }
@@ -52,7 +52,7 @@ public final class RbacAuthorizer implements Authorizer, AutoCloseable {
     }
 
     /** The policy as of now. */
-    public RbacPolicy policy() {
+    public CompiledRbacPolicy policy() {
         if (known != changes.get()) {
             synchronized (rebuilding) {
                 long seen = changes.get();
@@ -73,7 +73,7 @@ public final class RbacAuthorizer implements Authorizer, AutoCloseable {
             follower.onReady(changes::incrementAndGet);
         }
         if (different) {
-            policy = new RbacPolicy(Map.copyOf(objects));
+            policy = new CompiledRbacPolicy(Map.copyOf(objects));
         }
     }
 

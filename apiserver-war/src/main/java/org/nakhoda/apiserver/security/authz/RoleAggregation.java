@@ -29,7 +29,9 @@ final class RoleAggregation {
             return;
         }
         objects.forEach((key, candidate) -> {
-            if (key.resource().equals(RbacPolicy.CLUSTER_ROLES) && !key.equals(self) && chosen(role, candidate)) {
+            if (key.resource().equals(CompiledRbacPolicy.CLUSTER_ROLES)
+                    && !key.equals(self)
+                    && chosen(role, candidate)) {
                 if (candidate.path("aggregationRule").isObject()) {
                     collect(key, candidate, objects, into, visited);
                 } else {

@@ -11,7 +11,7 @@ import org.nakhoda.api.status.Reason;
 import org.nakhoda.api.x509.Subject;
 import org.nakhoda.apiserver.security.authn.Authenticator;
 import org.nakhoda.apiserver.security.authn.Authenticator.Credentials;
-import org.nakhoda.apiserver.security.authn.MasterCertificates;
+import org.nakhoda.apiserver.security.authn.MasterCertificateVerifier;
 import org.nakhoda.apiserver.security.authn.UserInfo;
 
 /**
@@ -21,11 +21,11 @@ import org.nakhoda.apiserver.security.authn.UserInfo;
 public final class RevocationCheck implements Authenticator {
     private static final int CACHE_LIMIT = 8192;
 
-    private final CertificateRecords records;
-    private final MasterCertificates masters;
+    private final CertificateInventoryStore records;
+    private final MasterCertificateVerifier masters;
     private final Map<X509Certificate, Optional<CertificateId>> ids = new ConcurrentHashMap<>();
 
-    public RevocationCheck(CertificateRecords records, MasterCertificates masters) {
+    public RevocationCheck(CertificateInventoryStore records, MasterCertificateVerifier masters) {
         this.records = records;
         this.masters = masters;
     }

@@ -5,7 +5,7 @@ import java.util.Base64;
 import java.util.Map;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.apiserver.request.ApiResponse;
-import org.nakhoda.apiserver.security.authn.VerificationKeys;
+import org.nakhoda.apiserver.security.authn.TokenVerificationKeys;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -13,9 +13,9 @@ import tools.jackson.databind.node.ObjectNode;
 public final class IssuerDiscovery {
 
     private final String issuer;
-    private final VerificationKeys keys;
+    private final TokenVerificationKeys keys;
 
-    public IssuerDiscovery(String issuer, VerificationKeys keys) {
+    public IssuerDiscovery(String issuer, TokenVerificationKeys keys) {
         this.issuer = issuer;
         this.keys = keys;
     }

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.nakhoda.api.x509.Pem;
-import org.nakhoda.apiserver.security.authn.VerificationKeys;
+import org.nakhoda.apiserver.security.authn.TokenVerificationKeys;
 
 /** Signs service-account tokens with the cluster's key, in the form that Kubernetes gives its bound tokens. */
 public final class TokenSigner {
@@ -34,7 +34,7 @@ public final class TokenSigner {
     public TokenSigner(String issuer, RSAPrivateCrtKey key) {
         this.issuer = issuer;
         this.signer = new RSASSASigner(key);
-        this.keyId = VerificationKeys.idOf(publicKey(key));
+        this.keyId = TokenVerificationKeys.idOf(publicKey(key));
     }
 
     /**

@@ -7,9 +7,9 @@ import java.net.URLClassLoader;
 import java.util.List;
 import java.util.function.Supplier;
 import org.nakhoda.apiserver.request.ApiRouter;
-import org.nakhoda.apiserver.routing.Endpoints;
 import org.nakhoda.apiserver.routing.FilterServices;
 import org.nakhoda.apiserver.routing.JaxRsRuntime;
+import org.nakhoda.apiserver.routing.ResourceServices;
 import org.nakhoda.apiserver.server.ShutdownSequence;
 
 /**
@@ -68,7 +68,7 @@ public final class IsolatedJersey extends URLClassLoader {
         }
 
         @Override
-        public ApiRouter deploy(Endpoints endpoints, FilterServices services) {
+        public ApiRouter deploy(ResourceServices endpoints, FilterServices services) {
             return isolated(() -> jersey.deploy(endpoints, services));
         }
 

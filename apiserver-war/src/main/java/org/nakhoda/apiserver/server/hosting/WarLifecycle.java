@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.nakhoda.apiserver.extension.client.ExtensionClient;
 import org.nakhoda.apiserver.jaxrs.JerseyRuntime;
 import org.nakhoda.apiserver.routing.JaxRsRuntime;
-import org.nakhoda.apiserver.server.Master;
+import org.nakhoda.apiserver.server.ApiServerLifecycle;
 import org.nakhoda.apiserver.server.ShutdownSequence;
 import org.nakhoda.client.ClusterConnection;
 import org.nakhoda.client.component.ComponentHost;
@@ -42,7 +42,7 @@ import org.slf4j.LoggerFactory;
 public final class WarLifecycle implements ComponentHost {
     private static final Logger LOG = LoggerFactory.getLogger(WarLifecycle.class);
 
-    private final Master master = new Master();
+    private final ApiServerLifecycle master = new ApiServerLifecycle();
     private final Queue<Runnable> endings = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean stopped = new AtomicBoolean();
     private volatile HostedDataDirectory folder;
@@ -131,7 +131,7 @@ public final class WarLifecycle implements ComponentHost {
                 .join();
     }
 
-    public Master master() {
+    public ApiServerLifecycle master() {
         return master;
     }
 

@@ -14,14 +14,14 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
 import org.nakhoda.apiserver.request.ApiRequest;
-import org.nakhoda.apiserver.request.Impersonation;
+import org.nakhoda.apiserver.request.ImpersonationHeaders;
 import org.nakhoda.apiserver.request.ProxiedPathMatcher;
 import org.nakhoda.apiserver.request.RequestUri;
 import org.nakhoda.apiserver.request.StreamedRequestBody;
 import org.nakhoda.apiserver.request.UpgradeHeaders;
 import org.nakhoda.apiserver.request.UriDecoder;
 import org.nakhoda.apiserver.security.authn.Authenticator.Credentials;
-import org.nakhoda.apiserver.security.authn.ForwardedCaller;
+import org.nakhoda.apiserver.security.authn.ForwardedCallerHeader;
 import org.nakhoda.apiserver.security.authn.UserInfo;
 
 /** From HTTP to an {@link ApiRequest}. */
@@ -55,7 +55,7 @@ final class ApiRequestReader {
                 head.certificate(),
                 token(head, headers),
                 impersonated,
-                headers.remove(ForwardedCaller.HEADER.toLowerCase(Locale.ROOT)));
+                headers.remove(ForwardedCallerHeader.HEADER.toLowerCase(Locale.ROOT)));
         return new ApiRequest(
                 head.method(),
                 UriDecoder.path(uri.path(), passedOn),
@@ -80,7 +80,7 @@ final class ApiRequestReader {
         Map<String, StringJoiner> repeated = new HashMap<>();
         for (Map.Entry<String, String> header : head.headers()) {
             String name = header.getKey();
-            if (Impersonation.claimed(name)) {
+            if (ImpersonationHeaders.claimed(name)) {
                 impersonation.computeIfAbsent(name, same -> new ArrayList<>()).add(header.getValue());
                 continue;
             }
@@ -91,7 +91,7 @@ final class ApiRequestReader {
             }
         }
         repeated.forEach((name, values) -> headers.put(name, values.toString()));
-        return impersonation.isEmpty() ? null : Impersonation.wanted(impersonation);
+        return impersonation.isEmpty() ? null : ImpersonationHeaders.wanted(impersonation);
     }
 
     private static String token(RequestHead head, Map<String, String> headers) {

@@ -37,9 +37,9 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     private final String address;
     private final FairRequestExecutor.Line workers;
     private final FairRequestExecutor.Line passers;
-    private final MemoryBudget.Place idle;
-    private final MemoryBudget.Place arriving;
-    private final MemoryBudget.Place unread;
+    private final SlowClientMemoryBudget.Place idle;
+    private final SlowClientMemoryBudget.Place arriving;
+    private final SlowClientMemoryBudget.Place unread;
     private final Queue<StreamingResponseWriter> due = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean pumping = new AtomicBoolean();
 

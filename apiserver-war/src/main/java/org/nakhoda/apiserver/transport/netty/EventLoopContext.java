@@ -2,7 +2,7 @@ package org.nakhoda.apiserver.transport.netty;
 
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
-import org.nakhoda.apiserver.transport.http.HttpApi;
+import org.nakhoda.apiserver.transport.http.HttpToApiAdapter;
 
 /**
  * The state that the connections of one event loop share.
@@ -13,15 +13,15 @@ import org.nakhoda.apiserver.transport.http.HttpApi;
  * @param requests a permit for each that may be open, shared by all halls; so are {@code tunnels}
  */
 record EventLoopContext(
-        HttpApi api,
+        HttpToApiAdapter api,
         FairRequestExecutor workers,
         FairRequestExecutor passers,
         Executor threads,
         Semaphore requests,
         Semaphore tunnels,
-        MemoryBudget idle,
-        MemoryBudget arriving,
-        MemoryBudget unread) {
+        SlowClientMemoryBudget idle,
+        SlowClientMemoryBudget arriving,
+        SlowClientMemoryBudget unread) {
 
     void sweep() {
         idle.sweep();

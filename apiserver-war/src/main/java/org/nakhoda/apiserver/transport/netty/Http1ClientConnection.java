@@ -242,7 +242,7 @@ final class Http1ClientConnection extends ChannelInboundHandlerAdapter implement
         keepAlive = false;
         context.pipeline().remove(HttpResponseEncoder.class);
         if (body instanceof Body.Messages) {
-            WebSocketPeer.before(context, exchange);
+            WebSocketControlFrameHandler.before(context, exchange);
         }
         context.pipeline().remove(HttpRequestDecoder.class);
     }

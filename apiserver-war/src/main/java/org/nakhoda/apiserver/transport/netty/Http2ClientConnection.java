@@ -66,7 +66,7 @@ final class Http2ClientConnection extends Http2EventAdapter {
         connection
                 .channel()
                 .pipeline()
-                .addLast(new Http2FrameTracker(connection), http.handler, new ChannelInboundHandlerAdapter() {
+                .addLast(new Http2FrameCompletionTracker(connection), http.handler, new ChannelInboundHandlerAdapter() {
                     @Override
                     public void exceptionCaught(ChannelHandlerContext context, Throwable fault) {
                         connection.failed(fault);

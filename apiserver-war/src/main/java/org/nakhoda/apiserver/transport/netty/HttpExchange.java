@@ -47,8 +47,8 @@ final class HttpExchange {
     private final EventLoopContext hall;
     private final RequestHead head;
 
-    private final MemoryBudget.Place arriving;
-    private final MemoryBudget.Place unread;
+    private final SlowClientMemoryBudget.Place arriving;
+    private final SlowClientMemoryBudget.Place unread;
     private final List<Runnable> atTheEnd = new ArrayList<>(0);
 
     private State state = State.ARRIVING;

@@ -30,7 +30,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.nakhoda.apiserver.transport.http.HttpApi;
+import org.nakhoda.apiserver.transport.http.HttpToApiAdapter;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -56,7 +56,7 @@ public final class NettyHttpServer implements AutoCloseable {
     private final AtomicBoolean closed = new AtomicBoolean();
     private volatile Channel port;
 
-    private NettyHttpServer(SslContext tls, HttpApi api, TransportLimits limits) {
+    private NettyHttpServer(SslContext tls, HttpToApiAdapter api, TransportLimits limits) {
         this.limits = limits;
         this.tls = tls;
         this.loops = new MultiThreadIoEventLoopGroup(LOOPS, named("api-http"), NioIoHandler.newFactory());
@@ -92,7 +92,7 @@ public final class NettyHttpServer implements AutoCloseable {
 
     /** @throws IOException if the port cannot be had */
     public static NettyHttpServer open(
-            InetSocketAddress address, ServerTlsContext identity, HttpApi api, TransportLimits limits)
+            InetSocketAddress address, ServerTlsContext identity, HttpToApiAdapter api, TransportLimits limits)
             throws IOException {
         NettyHttpServer door = new NettyHttpServer(identity.context(), api, limits);
         ChannelFuture bound = door.bootstrap().bind(address).awaitUninterruptibly();
@@ -105,8 +105,8 @@ public final class NettyHttpServer implements AutoCloseable {
         return door;
     }
 
-    private static MemoryBudget share(TransportLimits.Room room) {
-        return new MemoryBudget(room.bytes() / LOOPS, room.patience(), System::nanoTime);
+    private static SlowClientMemoryBudget share(TransportLimits.Room room) {
+        return new SlowClientMemoryBudget(room.bytes() / LOOPS, room.patience(), System::nanoTime);
     }
 
     private static ThreadFactory named(String name) {

@@ -105,7 +105,7 @@ final class StreamingResponseWriter {
         if (polled.fault() != null) {
             exchange.failed(polled.fault());
         } else if (polled.ended()) {
-            exchange.send(messages == null ? Unpooled.EMPTY_BUFFER : WebSocketPeer.farewell(), 0, true);
+            exchange.send(messages == null ? Unpooled.EMPTY_BUFFER : WebSocketControlFrameHandler.farewell(), 0, true);
         } else if (sent == null) {
             awaitMore();
         } else {

@@ -25,11 +25,11 @@ import org.nakhoda.apiserver.request.ApiResponse.Body;
 import org.nakhoda.apiserver.request.RequestUri;
 import org.nakhoda.apiserver.request.StreamedRequestBody;
 import org.nakhoda.apiserver.request.UpgradeHeaders;
+import org.nakhoda.apiserver.server.ApiServerLifecycle;
 import org.nakhoda.apiserver.server.HttpFrontend;
-import org.nakhoda.apiserver.server.Master;
 import org.nakhoda.apiserver.transport.http.BufferedRequestBody;
-import org.nakhoda.apiserver.transport.http.HttpApi;
 import org.nakhoda.apiserver.transport.http.HttpResponsePreparer;
+import org.nakhoda.apiserver.transport.http.HttpToApiAdapter;
 import org.nakhoda.apiserver.transport.http.RequestHead;
 import org.nakhoda.apiserver.transport.websocket.WebSocketFrameEncoder;
 
@@ -47,7 +47,7 @@ public class ApiServlet extends HttpServlet {
     @Override
     protected void service(HttpServletRequest request, HttpServletResponse response)
             throws IOException, ServletException {
-        Master master = bean.master();
+        ApiServerLifecycle master = bean.master();
         Optional<HttpFrontend> entrance = master.entrance();
         RequestHead head = head(request, entrance);
         ApiResponse answer;
@@ -112,7 +112,7 @@ public class ApiServlet extends HttpServlet {
 
     private static ApiResponse answer(HttpServletRequest request, RequestHead head, HttpFrontend entrance)
             throws IOException {
-        HttpApi api = entrance.api();
+        HttpToApiAdapter api = entrance.api();
         long length = request.getContentLengthLong();
         String connection = String.join(",", Collections.list(request.getHeaders("connection")));
         if (!UpgradeHeaders.asked(head.header("upgrade"), connection).isEmpty()) {

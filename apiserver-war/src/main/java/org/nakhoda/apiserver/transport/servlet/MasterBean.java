@@ -6,7 +6,7 @@ import jakarta.enterprise.inject.Produces;
 import java.net.URL;
 import java.util.List;
 import java.util.function.Supplier;
-import org.nakhoda.apiserver.server.Master;
+import org.nakhoda.apiserver.server.ApiServerLifecycle;
 import org.nakhoda.apiserver.server.hosting.ClassLoaderLeakCleaner;
 import org.nakhoda.apiserver.server.hosting.WarLifecycle;
 import org.nakhoda.client.component.ComponentHost;
@@ -26,7 +26,7 @@ public class MasterBean {
         }
     }
 
-    public Master master() {
+    public ApiServerLifecycle master() {
         return war.master();
     }
 

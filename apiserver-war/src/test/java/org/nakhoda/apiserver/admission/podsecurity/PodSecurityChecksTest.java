@@ -194,10 +194,10 @@ class PodSecurityChecksTest {
 
     private static String details(String standard, String pod) {
         String[] parts = standard.split(":");
-        LevelVersion version = new LevelVersion(
+        VersionedSecurityLevel version = new VersionedSecurityLevel(
                 PodSecurityLevel.of(parts[0]).orElseThrow(),
-                LevelVersion.version(parts[1]).orElseThrow());
-        return version.violations(CheckedPod.of(Yaml.parse(pod)))
+                VersionedSecurityLevel.version(parts[1]).orElseThrow());
+        return version.violations(PodUnderCheck.of(Yaml.parse(pod)))
                 .map(Violations::details)
                 .orElse("");
     }

@@ -12,7 +12,7 @@ import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.apiserver.admission.AdmissionPlugin.AdmissionRequest;
 import org.nakhoda.apiserver.admission.AdmissionPlugin.Operation;
-import org.nakhoda.apiserver.admission.WriteHook.Reservation;
+import org.nakhoda.apiserver.admission.AllocatingWriteHook.Reservation;
 import org.nakhoda.apiserver.memory.MemoryStore;
 import org.nakhoda.apiserver.security.authn.UserInfo;
 import tools.jackson.databind.node.ObjectNode;

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Timeout;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.protobuf.ProtobufDecoder;
 import org.nakhoda.apiserver.security.authn.Authenticator.Credentials;
-import org.nakhoda.apiserver.security.authn.ForwardedCaller;
+import org.nakhoda.apiserver.security.authn.ForwardedCallerHeader;
 import org.nakhoda.apiserver.security.authn.UserInfo;
 import org.nakhoda.apiserver.testing.HaApiServers;
 import org.nakhoda.apiserver.testing.TestClient;
@@ -104,8 +104,8 @@ class ForwardedWritesTest {
 
     @Test
     void nobody_but_a_master_is_believed_to_call_for_somebody() throws Exception {
-        String everybody =
-                ForwardedCaller.encoded(new UserInfo("root", "", java.util.Set.of(UserInfo.GROUP_MASTERS), Map.of()));
+        String everybody = ForwardedCallerHeader.encoded(
+                new UserInfo("root", "", java.util.Set.of(UserInfo.GROUP_MASTERS), Map.of()));
 
         var liar = leader.client(
                 new Credentials(HaApiServers.certificate("CN=nakhoda:master:a", "ca"), null, null, everybody));
@@ -137,7 +137,7 @@ class ForwardedWritesTest {
                         leader.certificate,
                         null,
                         null,
-                        ForwardedCaller.encoded(new UserInfo("x", "", java.util.Set.of(), Map.of()))))
+                        ForwardedCallerHeader.encoded(new UserInfo("x", "", java.util.Set.of(), Map.of()))))
                 .post(MAPS, "{metadata: {name: m}}");
 
         answer.refused(503, "ServiceUnavailable", "is not the leader");

@@ -28,7 +28,8 @@ class ResourceMetricsCacheTest {
     private void learn(int second, Map<String, UsageSample> containers) {
         measurements.learn(
                 "n1",
-                new AgentReport(Optional.of(sample(second, second * 2)), Map.of(WEB, new HashMap<>(containers))),
+                new AgentResourceMetrics(
+                        Optional.of(sample(second, second * 2)), Map.of(WEB, new HashMap<>(containers))),
                 NOON.plusSeconds(second));
     }
 

@@ -14,7 +14,7 @@ import org.nakhoda.api.net.IpRange;
 import org.nakhoda.api.networking.IpAddressKind;
 import org.nakhoda.apiserver.admission.AdmissionPlugin.AdmissionRequest;
 import org.nakhoda.apiserver.admission.AdmissionPlugin.Operation;
-import org.nakhoda.apiserver.admission.WriteHook;
+import org.nakhoda.apiserver.admission.AllocatingWriteHook;
 import org.nakhoda.apiserver.memory.MemoryStore;
 import org.nakhoda.apiserver.security.authn.UserInfo;
 import org.nakhoda.config.settings.InvalidSettingsException;
@@ -28,12 +28,12 @@ class DualStackTest {
     private final class Cluster {
         private final List<IpRange> ranges;
         private final ServiceAllocationTable ledger;
-        private final ServiceAllocation allocation;
+        private final ServiceAllocationHook allocation;
 
         Cluster(String... ranges) {
             this.ranges = Arrays.stream(ranges).map(IpRange::parse).toList();
             this.ledger = new ServiceAllocationTable(store, this.ranges, RandomGenerator.getDefault());
-            this.allocation = new ServiceAllocation(ledger, new Settings.PortRange(30000, 30099));
+            this.allocation = new ServiceAllocationHook(ledger, new Settings.PortRange(30000, 30099));
         }
 
         ObjectNode create(String name, String spec) {
@@ -47,7 +47,7 @@ class DualStackTest {
                 ServiceKind.declare().strategy().prepareForUpdate(object, old);
             }
             new ServiceIpFamilies(ranges).mutate(request);
-            WriteHook.Reservation reservation = allocation.reserve(request);
+            AllocatingWriteHook.Reservation reservation = allocation.reserve(request);
             store.put("", "services", object.toString());
             reservation.committed();
             return object;

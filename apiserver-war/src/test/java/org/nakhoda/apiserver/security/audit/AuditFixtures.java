@@ -39,8 +39,8 @@ final class AuditFixtures {
         return Settings.of(values).audit();
     }
 
-    static AuditLog open(Path folder, String policy, String... more) throws IOException {
-        return AuditLog.of(settings(folder, policy, more), THREADS, Clock.systemUTC());
+    static AuditSubsystem open(Path folder, String policy, String... more) throws IOException {
+        return AuditSubsystem.of(settings(folder, policy, more), THREADS, Clock.systemUTC());
     }
 
     static ApiRequest get(String path) {
@@ -49,14 +49,14 @@ final class AuditFixtures {
     }
 
     /** Of a GET by Jane, who has been authenticated. */
-    static AuditTrail arrive(AuditLog audit, String path) {
+    static AuditTrail arrive(AuditSubsystem audit, String path) {
         AuditTrail trail =
                 audit.begin(get(path), SharedApiServer.server().router().describe(get(path)));
         trail.authenticated(JANE);
         return trail;
     }
 
-    static double count(AuditLog audit, String name, String... tags) {
+    static double count(AuditSubsystem audit, String name, String... tags) {
         MeterRegistry registry = new SimpleMeterRegistry();
         audit.measure(registry);
         return registry.get("apiserver.audit." + name)

@@ -85,7 +85,7 @@ class AuditWebhookTest {
                 """.formatted(cluster, user));
     }
 
-    private AuditLog open(String wait) throws IOException {
+    private AuditSubsystem open(String wait) throws IOException {
         return AuditFixtures.open(
                 folder,
                 "rules: [{level: Metadata}]",
@@ -103,7 +103,7 @@ class AuditWebhookTest {
 
     @Test
     void a_slow_server_holds_up_nobody_and_gets_what_the_buffer_held() throws Exception {
-        try (AuditLog audit = open("1h")) {
+        try (AuditSubsystem audit = open("1h")) {
             List.of("/a", "/b").forEach(path -> AuditFixtures.arrive(audit, path));
             assertThat(batches.take()).isEqualTo("Bearer one EventList[/a, /b]");
 
@@ -120,7 +120,7 @@ class AuditWebhookTest {
     @ParameterizedTest
     @CsvSource({"503 429 204, 0", "400, 1", "500 500 500 500 500, 1"})
     void a_batch_is_sent_again_while_that_may_help(String statuses, int lost) throws Exception {
-        try (AuditLog audit = open("1ms")) {
+        try (AuditSubsystem audit = open("1ms")) {
             AuditFixtures.arrive(audit, "/a");
             for (String status : statuses.split(" ", -1)) {
                 assertThat(batches.take()).endsWith("[/a]");

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
-import org.nakhoda.apiserver.request.Impersonation;
+import org.nakhoda.apiserver.request.ImpersonationHeaders;
 import org.nakhoda.apiserver.request.UriDecoder;
 import org.nakhoda.apiserver.security.authn.Authenticator.Credentials;
 import org.nakhoda.apiserver.testing.KubectlOverHttp;
@@ -155,7 +155,7 @@ class ImpersonationTest {
 
     @Test
     void headers_say_whom_and_a_comma_is_a_part_of_a_group() {
-        UserInfo wanted = Impersonation.wanted(Map.of(
+        UserInfo wanted = ImpersonationHeaders.wanted(Map.of(
                 "Impersonate-User", List.of("jane"),
                 "Impersonate-Group", List.of("a,b", "c"),
                 "Impersonate-Uid", List.of("7"),
@@ -163,7 +163,7 @@ class ImpersonationTest {
 
         assertThat(wanted)
                 .isEqualTo(new UserInfo("jane", "7", Set.of("a,b", "c"), Map.of("example.com/rank", List.of("mate"))));
-        assertThatThrownBy(() -> Impersonation.wanted(Map.of("Impersonate-Group", List.of("a"))))
+        assertThatThrownBy(() -> ImpersonationHeaders.wanted(Map.of("Impersonate-Group", List.of("a"))))
                 .hasMessageContaining("without impersonating a user");
     }
 

@@ -22,7 +22,7 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.api.revocation.CertificateId;
 import org.nakhoda.api.status.ApiException;
-import org.nakhoda.apiserver.console.CredentialChecks;
+import org.nakhoda.apiserver.console.LoginCredentialChecks;
 import org.nakhoda.apiserver.console.session.LoginCredential;
 import org.nakhoda.apiserver.security.authn.Authenticator.Credentials;
 import org.nakhoda.db.identity.MasterTlsIdentity;
@@ -56,7 +56,7 @@ class WronglyIssuedCertificatesTest {
 
     @Test
     void aConsoleSessionThatDoesNotNameItsCertificateEnds() throws Exception {
-        CredentialChecks proofs = new CredentialChecks(null, Optional.empty(), id -> false);
+        LoginCredentialChecks proofs = new LoginCredentialChecks(null, Optional.empty(), id -> false);
         X509Certificate certificate = signed("CN=x");
         UserInfo user = authenticate(certificate);
 

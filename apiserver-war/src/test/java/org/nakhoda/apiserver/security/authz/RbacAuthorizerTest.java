@@ -101,7 +101,7 @@ class RbacAuthorizerTest {
         binding("RoleBinding", "shop", "b6", "ClusterRole", "reader", "{'kind':'User','name':'carl'}");
         assertThat(rbac.authorize(asked).allowed()).isTrue();
 
-        store.remove(RbacPolicy.GROUP, "rolebindings", "shop", "b6");
+        store.remove(CompiledRbacPolicy.GROUP, "rolebindings", "shop", "b6");
         assertThat(rbac.authorize(asked).allowed()).isFalse();
     }
 
@@ -161,11 +161,11 @@ class RbacAuthorizerTest {
     @Test
     void anAggregatedRoleGrantsWhatTheRolesItChoosesGrantThroughOtherAggregatedRolesToo() {
         store.put(
-                RbacPolicy.GROUP,
+                CompiledRbacPolicy.GROUP,
                 "clusterroles",
                 "{'metadata':{'name':'view','labels':{'to-edit':'true'}},'aggregationRule':{'clusterRoleSelectors':[{'matchLabels':{'to-view':'true'}}]}}");
         store.put(
-                RbacPolicy.GROUP,
+                CompiledRbacPolicy.GROUP,
                 "clusterroles",
                 "{'metadata':{'name':'edit'},'aggregationRule':{'clusterRoleSelectors':[{'matchLabels':{'to-edit':'true'}}]}}");
         binding("ClusterRoleBinding", "", "b7", "ClusterRole", "edit", "{'kind':'User','name':'dora'}");
@@ -173,7 +173,7 @@ class RbacAuthorizerTest {
         assertThat(rbac.authorize(asked).allowed()).isFalse();
 
         store.put(
-                RbacPolicy.GROUP,
+                CompiledRbacPolicy.GROUP,
                 "clusterroles",
                 "{'metadata':{'name':'ships','labels':{'to-view':'true'}},'rules':[{'verbs':['get'],'apiGroups':['example.com'],'resources':['ships']}]}");
 
@@ -246,14 +246,14 @@ class RbacAuthorizerTest {
 
     private void role(String kind, String namespace, String name, String rule) {
         store.put(
-                RbacPolicy.GROUP,
+                CompiledRbacPolicy.GROUP,
                 kind.equals("Role") ? "roles" : "clusterroles",
                 "{'metadata':{'name':'" + name + "','namespace':'" + namespace + "'},'rules':[" + rule + "]}");
     }
 
     private void binding(String kind, String namespace, String name, String roleKind, String role, String subject) {
         store.put(
-                RbacPolicy.GROUP,
+                CompiledRbacPolicy.GROUP,
                 kind.equals("RoleBinding") ? "rolebindings" : "clusterrolebindings",
                 "{'metadata':{'name':'" + name + "','namespace':'" + namespace + "'},'roleRef':{'kind':'" + roleKind
                         + "','name':'" + role + "'},'subjects':[" + subject + "]}");

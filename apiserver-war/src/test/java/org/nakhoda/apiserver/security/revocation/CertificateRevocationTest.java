@@ -31,7 +31,7 @@ import org.nakhoda.apiserver.testing.RawHttp1Client;
 import org.nakhoda.apiserver.testing.SharedApiServer;
 import org.nakhoda.apiserver.testing.TestClient;
 import org.nakhoda.apiserver.testing.WatchReader;
-import org.nakhoda.apiserver.transport.http.HttpApi;
+import org.nakhoda.apiserver.transport.http.HttpToApiAdapter;
 import org.nakhoda.apiserver.transport.netty.NettyHttpServer;
 import org.nakhoda.apiserver.transport.netty.ServerTlsContext;
 import org.nakhoda.apiserver.transport.netty.TransportLimits;
@@ -67,7 +67,7 @@ class CertificateRevocationTest {
         return NettyHttpServer.open(
                 new InetSocketAddress("127.0.0.1", 0),
                 ServerTlsContext.in(directory),
-                new HttpApi(node.server),
+                new HttpToApiAdapter(node.server),
                 TransportLimits.DEFAULT);
     }
 

@@ -30,8 +30,8 @@ import org.nakhoda.api.status.Reason;
 import org.nakhoda.apiserver.memory.MemoryStore;
 import org.nakhoda.apiserver.security.authn.Authenticator.Credentials;
 import org.nakhoda.apiserver.security.authn.ServiceAccountTokenAuthenticator;
+import org.nakhoda.apiserver.security.authn.TokenVerificationKeys;
 import org.nakhoda.apiserver.security.authn.UserInfo;
-import org.nakhoda.apiserver.security.authn.VerificationKeys;
 import org.nakhoda.apiserver.security.authz.Authorizer;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -47,7 +47,7 @@ class ServiceAccountTokensTest {
     private final TokenRequestHandler requests = new TokenRequestHandler(store, signer, NOBODY, clock);
     private final ServiceAccountTokenAuthenticator authenticator = new ServiceAccountTokenAuthenticator(
             store,
-            new VerificationKeys(List.of((RSAPublicKey) KEYS.getPublic())),
+            new TokenVerificationKeys(List.of((RSAPublicKey) KEYS.getPublic())),
             ISSUER,
             List.of(ISSUER),
             clock,

@@ -59,7 +59,7 @@ public final class BackupOperation {
             if (response.statusCode() != 200) {
                 throw new UserErrorException("the backup request failed: " + message(response.statusCode(), lines));
             }
-            BackupFile.Written written = BackupFile.write(
+            BackupFileWriter.Written written = BackupFileWriter.write(
                     lines,
                     keys,
                     file.toAbsolutePath(),

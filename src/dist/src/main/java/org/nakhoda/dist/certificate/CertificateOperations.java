@@ -21,7 +21,7 @@ import org.nakhoda.config.datadir.DataDirectoryLayout;
 import org.nakhoda.config.settings.Settings;
 import org.nakhoda.dist.apiclient.LocalMaster;
 import org.nakhoda.dist.masters.MastersApi;
-import org.nakhoda.dist.process.ClusterProcesses;
+import org.nakhoda.dist.process.ClusterProcessSpecs;
 import org.nakhoda.host.UserErrorException;
 import org.nakhoda.host.datadir.CommandLock;
 import org.nakhoda.host.join.JoinApiClient;
@@ -188,7 +188,7 @@ public final class CertificateOperations {
             new ClusterPki(layout.pki(), Clock.systemUTC()).replace(settings, files);
             Kubeconfig.writeAdmin(
                     layout.adminKubeconfig(), layout.pki(), settings.apiServer().toString());
-            Optional<ProcessRef> agent = new PidFile(layout.run(), ClusterProcesses.NODE).running();
+            Optional<ProcessRef> agent = new PidFile(layout.run(), ClusterProcessSpecs.NODE).running();
             if (files.contains("kubelet-client") && agent.isPresent()) {
                 // The supervisor restarts it with the new certificate. Pods keep running.
                 agent.get().stop(AGENT_STOP_TIMEOUT);

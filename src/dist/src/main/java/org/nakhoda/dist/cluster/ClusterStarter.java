@@ -25,10 +25,10 @@ import org.nakhoda.dist.doctor.HostChecks;
 import org.nakhoda.dist.doctor.PreflightCheck;
 import org.nakhoda.dist.host.AddressChangeCheck;
 import org.nakhoda.dist.host.DiskSpaceCheck;
-import org.nakhoda.dist.host.HostFirewall;
+import org.nakhoda.dist.host.HostFirewallCheck;
 import org.nakhoda.dist.image.BundledImages;
-import org.nakhoda.dist.process.ClusterProcesses;
-import org.nakhoda.dist.process.Distribution;
+import org.nakhoda.dist.process.ClusterProcessSpecs;
+import org.nakhoda.dist.process.DistributionLayout;
 import org.nakhoda.dist.process.JavaRuntime;
 import org.nakhoda.dist.progress.ProgressReporter;
 import org.nakhoda.dist.runtime.Containerd;
@@ -59,12 +59,12 @@ public final class ClusterStarter {
     private static final Duration LEASE = Duration.ofSeconds(40);
 
     private final Settings settings;
-    private final Distribution distribution;
+    private final DistributionLayout distribution;
     private final ProgressReporter progress;
     private final DataDirectoryLayout layout;
     private ReadinessWaiter waiting;
 
-    public ClusterStarter(Settings settings, Distribution distribution, ProgressReporter progress) {
+    public ClusterStarter(Settings settings, DistributionLayout distribution, ProgressReporter progress) {
         this.settings = settings;
         this.distribution = distribution;
         this.progress = progress;
@@ -163,7 +163,7 @@ public final class ClusterStarter {
     /** One that has stayed for the pods' sake is started anew if it has other settings; the pods outlive that, too. */
     private void configureContainerd() throws IOException, InterruptedException {
         Containerd containerd = new Containerd(layout);
-        Optional<ProcessRef> running = pidFile(ClusterProcesses.CONTAINERD).running();
+        Optional<ProcessRef> running = pidFile(ClusterProcessSpecs.CONTAINERD).running();
         if (running.isPresent() && !containerd.isConfigured(settings)) {
             running.get().stop(Duration.ofSeconds(30));
         }
@@ -171,7 +171,7 @@ public final class ClusterStarter {
     }
 
     private void prepareMaster() throws Exception {
-        if (pidFile(ClusterProcesses.MASTER).running().isEmpty()) {
+        if (pidFile(ClusterProcessSpecs.MASTER).running().isEmpty()) {
             distribution.unpack();
             if (settings.embeddedDatabase()) {
                 DirectoryTreeOperations.createPassable(layout.postgres());
@@ -209,8 +209,8 @@ public final class ClusterStarter {
         command.addAll(JavaRuntime.classArchive(distribution.classArchive(DistributionSetup.LAUNCHER)));
         command.addAll(List.of(
                 "-Djava.util.logging.SimpleFormatter.format=%1$tFT%1$tT.%1$tLZ %4$-7s %3$s: %5$s%6$s%n",
-                "-D" + Distribution.HOME_PROPERTY + "=" + distribution.home(),
-                "-D" + Distribution.ROOT_PROPERTY + "=" + distribution.root(),
+                "-D" + DistributionLayout.HOME_PROPERTY + "=" + distribution.home(),
+                "-D" + DistributionLayout.ROOT_PROPERTY + "=" + distribution.root(),
                 "-cp",
                 distribution.classPath(),
                 Supervisor.class.getName(),
@@ -252,7 +252,7 @@ public final class ClusterStarter {
         if (!settings.worker()) {
             waiting.await(
                     "API server",
-                    ClusterProcesses.MASTER,
+                    ClusterProcessSpecs.MASTER,
                     new MasterReadiness(api, Files.isDirectory(layout.masters())));
         }
         if (settings.controlPlaneOnly()) {
@@ -270,12 +270,14 @@ public final class ClusterStarter {
         }
         LauncherApiClient asNode = settings.worker() ? api : LauncherApiClient.asNode(settings, layout);
         waiting.await(
-                "node " + settings.nodeName(), ClusterProcesses.NODE, new NodeReadiness(settings, api, asNode, alive));
-        waiting.await("cluster DNS", ClusterProcesses.DNS, new DnsReadiness(layout));
+                "node " + settings.nodeName(),
+                ClusterProcessSpecs.NODE,
+                new NodeReadiness(settings, api, asNode, alive));
+        waiting.await("cluster DNS", ClusterProcessSpecs.DNS, new DnsReadiness(layout));
         if (!settings.worker()) {
             ControlPlaneLabel.ensure(api, settings.nodeName()).ifPresent(progress::say);
         }
-        HostFirewall.problems(settings).forEach(progress::say);
+        HostFirewallCheck.problems(settings).forEach(progress::say);
         if (!settings.ownNetwork() && !api.nodeReady(settings.nodeName())) {
             progress.say("The node becomes ready when a CNI plugin is installed: apply that plugin's manifests.");
         }
@@ -293,7 +295,7 @@ public final class ClusterStarter {
                 waiting.requireHope();
                 if (System.nanoTime() > deadline) {
                     throw new IOException(
-                            "containerd does not respond; see " + layout.log(ClusterProcesses.CONTAINERD));
+                            "containerd does not respond; see " + layout.log(ClusterProcessSpecs.CONTAINERD));
                 }
                 Thread.sleep(POLL.toMillis());
             }

@@ -10,10 +10,10 @@ import java.util.Optional;
 import org.nakhoda.config.datadir.DataDirectoryLayout;
 import org.nakhoda.config.resolver.SettingsFile;
 import org.nakhoda.config.settings.Settings;
-import org.nakhoda.dist.host.Processes;
+import org.nakhoda.dist.host.HostProcessFinder;
 import org.nakhoda.dist.masters.LeadershipHandover;
-import org.nakhoda.dist.process.ClusterProcesses;
-import org.nakhoda.dist.process.Distribution;
+import org.nakhoda.dist.process.ClusterProcessSpecs;
+import org.nakhoda.dist.process.DistributionLayout;
 import org.nakhoda.dist.progress.ProgressReporter;
 import org.nakhoda.dist.runtime.Containerd;
 import org.nakhoda.host.datadir.CommandLock;
@@ -33,11 +33,11 @@ public final class ClusterStopper {
     private static final Duration RUNTIME_START_TIMEOUT = Duration.ofMinutes(2);
 
     private final DataDirectoryLayout layout;
-    private final Distribution distribution;
+    private final DistributionLayout distribution;
     private final ProgressReporter progress;
     private final List<String> troubles = new ArrayList<>();
 
-    public ClusterStopper(DataDirectoryLayout layout, Distribution distribution, ProgressReporter progress) {
+    public ClusterStopper(DataDirectoryLayout layout, DistributionLayout distribution, ProgressReporter progress) {
         this.layout = layout;
         this.distribution = distribution;
         this.progress = progress;
@@ -64,7 +64,7 @@ public final class ClusterStopper {
             if (node) {
                 attempt("node and its pods", () -> stopNode(settings.get()));
                 attempt("cluster DNS", this::stopDns);
-                attempt("containerd", () -> stop(ClusterProcesses.CONTAINERD));
+                attempt("containerd", () -> stop(ClusterProcessSpecs.CONTAINERD));
             }
             boolean worker = settings.isPresent() && settings.get().worker();
             if (!worker) {
@@ -119,12 +119,12 @@ public final class ClusterStopper {
         attempt("supervisor", () -> stop(PidFile.SUPERVISOR));
         if (settings.isPresent()) {
             try {
-                DnsHandover.ensure(settings.get(), distribution);
+                DnsProcessKeeper.ensure(settings.get(), distribution);
             } catch (IOException e) {
                 progress.say("Pods on this node have no DNS until it is started again: " + e.getMessage());
             }
         }
-        attempt("node agent", () -> stop(new PidFile(layout.run(), ClusterProcesses.NODE), TIMEOUT.plus(grace)));
+        attempt("node agent", () -> stop(new PidFile(layout.run(), ClusterProcessSpecs.NODE), TIMEOUT.plus(grace)));
         attempt("master and database", this::stopMaster);
         return List.copyOf(troubles);
     }
@@ -132,7 +132,9 @@ public final class ClusterStopper {
     private void handLeadershipOver(Optional<Settings> settings) throws InterruptedException {
         if (settings.isPresent()
                 && Files.isDirectory(layout.masters())
-                && new PidFile(layout.run(), ClusterProcesses.MASTER).running().isPresent()) {
+                && new PidFile(layout.run(), ClusterProcessSpecs.MASTER)
+                        .running()
+                        .isPresent()) {
             new LeadershipHandover(layout, progress).run(settings.get().nodeName());
         }
     }
@@ -145,7 +147,7 @@ public final class ClusterStopper {
     }
 
     private void stopMaster() throws IOException, InterruptedException {
-        stop(ClusterProcesses.MASTER);
+        stop(ClusterProcessSpecs.MASTER);
         stopDatabase();
     }
 
@@ -180,7 +182,7 @@ public final class ClusterStopper {
 
     /** The agent goes first, then a process of its own removes pods and network while the runtime still answers. */
     private void stopNode(Settings settings) throws IOException, InterruptedException {
-        stop(ClusterProcesses.NODE);
+        stop(ClusterProcessSpecs.NODE);
         Optional<Process> runtime = runtimeForCleanup(settings);
         try {
             if (settings.criSocket().isEmpty()) {
@@ -198,7 +200,7 @@ public final class ClusterStopper {
     /** Without its socket the cleanup does not wait for the runtime, and the containers are removed with the other leftovers. */
     private void bypassBrokenRuntime(Optional<Process> startedForCleanup) throws IOException, InterruptedException {
         Containerd containerd = new Containerd(layout);
-        PidFile pidFile = new PidFile(layout.run(), ClusterProcesses.CONTAINERD);
+        PidFile pidFile = new PidFile(layout.run(), ClusterProcessSpecs.CONTAINERD);
         long deadline = System.nanoTime() + RUNTIME_START_TIMEOUT.toNanos();
         boolean answers = containerd.answers();
         // one that is still starting is not broken
@@ -217,7 +219,7 @@ public final class ClusterStopper {
     /** Pods can only be removed by the runtime that made them; if it is dead it runs once more. */
     private Optional<Process> runtimeForCleanup(Settings settings) throws IOException, InterruptedException {
         if (settings.criSocket().isPresent()
-                || new PidFile(layout.run(), ClusterProcesses.CONTAINERD)
+                || new PidFile(layout.run(), ClusterProcessSpecs.CONTAINERD)
                         .running()
                         .isPresent()) {
             return Optional.empty();
@@ -226,7 +228,7 @@ public final class ClusterStopper {
         Process process = new ProcessBuilder(containerd.command())
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(
-                        layout.log(ClusterProcesses.CONTAINERD).toFile()))
+                        layout.log(ClusterProcessSpecs.CONTAINERD).toFile()))
                 .start();
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (process.isAlive() && System.nanoTime() < deadline && !containerd.answers()) {
@@ -237,7 +239,7 @@ public final class ClusterStopper {
 
     private void cleanUpNode(Settings settings) throws IOException, InterruptedException {
         HostCommand.Result result = HostCommand.attempt(
-                Duration.ofMinutes(2), ClusterProcesses.agentCommand(settings, distribution, "cleanup"));
+                Duration.ofMinutes(2), ClusterProcessSpecs.agentCommand(settings, distribution, "cleanup"));
         if (!result.ok()) {
             List<String> lines = result.lines();
             throw new IOException(
@@ -248,7 +250,7 @@ public final class ClusterStopper {
     /** The master stops its database; if it was killed, its database is still there. */
     private void stopDatabase() throws IOException, InterruptedException {
         Path pidFile = layout.postgres();
-        for (ProcessRef server : Processes.withArgument(pidFile.toString() + "/", "postgres")) {
+        for (ProcessRef server : HostProcessFinder.withArgument(pidFile.toString() + "/", "postgres")) {
             server.stop(TIMEOUT);
         }
     }

@@ -4,8 +4,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.nakhoda.dist.host.JarEditor;
 import org.nakhoda.dist.image.BundledImages;
-import org.nakhoda.dist.process.ClusterProcesses;
-import org.nakhoda.dist.process.Distribution;
+import org.nakhoda.dist.process.ClusterProcessSpecs;
+import org.nakhoda.dist.process.DistributionLayout;
 import org.nakhoda.dist.progress.ProgressReporter;
 
 /** Prepares, once for each build, what every start uses. */
@@ -13,12 +13,12 @@ public final class DistributionSetup {
     public static final String LAUNCHER = "launcher";
 
     /** The processes that have a class archive. */
-    public static final List<String> ARCHIVED = List.of(LAUNCHER, ClusterProcesses.MASTER, ClusterProcesses.NODE);
+    public static final List<String> ARCHIVED = List.of(LAUNCHER, ClusterProcessSpecs.MASTER, ClusterProcessSpecs.NODE);
 
-    private final Distribution distribution;
+    private final DistributionLayout distribution;
     private final ProgressReporter progress;
 
-    public DistributionSetup(Distribution distribution, ProgressReporter progress) {
+    public DistributionSetup(DistributionLayout distribution, ProgressReporter progress) {
         this.distribution = distribution;
         this.progress = progress;
     }
@@ -35,7 +35,7 @@ public final class DistributionSetup {
                 return "";
             });
         }
-        ClassArchives archives = new ClassArchives(distribution);
+        ClassArchiveBuilder archives = new ClassArchiveBuilder(distribution);
         if (archives.areCurrent()) {
             return;
         }

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.nakhoda.config.datadir.DataDirectoryLayout;
 import org.nakhoda.config.settings.Settings;
-import org.nakhoda.dist.process.Distribution;
+import org.nakhoda.dist.process.DistributionLayout;
 import org.nakhoda.dist.process.JavaRuntime;
 
 /**
@@ -21,7 +21,8 @@ final class EmbeddedDatabaseInitializer {
 
     private EmbeddedDatabaseInitializer() {}
 
-    static void begin(Settings settings, Distribution distribution, DataDirectoryLayout layout) throws IOException {
+    static void begin(Settings settings, DistributionLayout distribution, DataDirectoryLayout layout)
+            throws IOException {
         if (settings.externalDatabase().isPresent() || Files.isDirectory(layout.database())) {
             return;
         }

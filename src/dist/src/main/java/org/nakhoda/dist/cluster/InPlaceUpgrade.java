@@ -2,8 +2,8 @@ package org.nakhoda.dist.cluster;
 
 import java.util.List;
 import org.nakhoda.config.datadir.DataDirectoryLayout;
-import org.nakhoda.dist.process.ClusterProcesses;
-import org.nakhoda.dist.process.Distribution;
+import org.nakhoda.dist.process.ClusterProcessSpecs;
+import org.nakhoda.dist.process.DistributionLayout;
 import org.nakhoda.dist.progress.ProgressReporter;
 import org.nakhoda.host.UserErrorException;
 import org.nakhoda.host.process.PidFile;
@@ -14,13 +14,13 @@ import org.nakhoda.host.process.PidFile;
  */
 final class InPlaceUpgrade {
     private static final List<String> COMPONENTS =
-            List.of(PidFile.SUPERVISOR, ClusterProcesses.NODE, ClusterProcesses.MASTER);
+            List.of(PidFile.SUPERVISOR, ClusterProcessSpecs.NODE, ClusterProcessSpecs.MASTER);
 
     private final DataDirectoryLayout layout;
-    private final Distribution distribution;
+    private final DistributionLayout distribution;
     private final ProgressReporter progress;
 
-    InPlaceUpgrade(DataDirectoryLayout layout, Distribution distribution, ProgressReporter progress) {
+    InPlaceUpgrade(DataDirectoryLayout layout, DistributionLayout distribution, ProgressReporter progress) {
         this.layout = layout;
         this.distribution = distribution;
         this.progress = progress;

@@ -13,7 +13,7 @@ import org.nakhoda.config.resolver.SettingsResolver;
 import org.nakhoda.config.settings.Settings;
 import org.nakhoda.dist.apiclient.LauncherApiClient;
 import org.nakhoda.dist.doctor.HostChecks;
-import org.nakhoda.dist.process.Distribution;
+import org.nakhoda.dist.process.DistributionLayout;
 import org.nakhoda.dist.progress.ProgressReporter;
 import org.nakhoda.dist.runtime.Containerd;
 import org.nakhoda.dist.status.ClusterStatus;
@@ -47,7 +47,7 @@ public final class LauncherWarmUp {
             new Containerd(layout).configure(settings);
             new MasterReadiness(probe, false).now();
             new NodeReadiness(asked, probe, probe, Instant.now()).now();
-            new HostChecks(settings, Distribution.current()).atOnce(false);
+            new HostChecks(settings, DistributionLayout.current()).atOnce(false);
             probe.answer("/nothing").message();
             ClusterStatus.of(running).render();
         } finally {

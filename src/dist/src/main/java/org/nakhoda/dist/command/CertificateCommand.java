@@ -5,8 +5,8 @@ import java.security.cert.X509Certificate;
 import java.util.Optional;
 import org.nakhoda.api.revocation.CertificateId;
 import org.nakhoda.api.revocation.Revocation;
-import org.nakhoda.dist.certificate.CertificateFile;
 import org.nakhoda.dist.certificate.CertificateOperations;
+import org.nakhoda.dist.certificate.ClientCertificateReader;
 import org.nakhoda.host.UserErrorException;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -113,7 +113,7 @@ final class CertificateCommand extends ClusterCommand {
             } else if (selected.serial != null) {
                 certificates.revokeSerial(serialNumber(selected.serial), Optional.empty(), reason);
             } else {
-                X509Certificate certificate = CertificateFile.read(selected.file, layout().pki());
+                X509Certificate certificate = ClientCertificateReader.read(selected.file, layout().pki());
                 certificates.revokeSerial(
                         CertificateId.serialNumber(certificate),
                         Optional.of(certificate.getNotAfter().toInstant()),
@@ -141,7 +141,7 @@ final class CertificateCommand extends ClusterCommand {
                 certificates.unrevoke(Revocation.nameOfSerial(serialNumber(selected.serial)));
             } else {
                 certificates.unrevoke(Revocation.nameOfSerial(
-                        CertificateId.serialNumber(CertificateFile.read(selected.file, layout().pki()))));
+                        CertificateId.serialNumber(ClientCertificateReader.read(selected.file, layout().pki()))));
             }
             return 0;
         }

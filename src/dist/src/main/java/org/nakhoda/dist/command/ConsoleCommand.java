@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import org.nakhoda.config.datadir.DataDirectoryLayout;
 import org.nakhoda.config.settings.InvalidSettingsException;
-import org.nakhoda.dist.console.ClusterAccess;
+import org.nakhoda.dist.console.ClusterCredentials;
 import org.nakhoda.dist.console.LocalConsoleProxy;
 import org.nakhoda.host.UserErrorException;
 import picocli.CommandLine.Command;
@@ -49,8 +49,9 @@ final class ConsoleCommand extends ClusterCommand {
                             ? "port: --port and --link cannot be used together"
                             : "port: \"" + port + "\" is not a number from 0 to 65535"));
         }
-        ClusterAccess access =
-                kubeconfig == null ? ClusterAccess.asAdministrator(layout()) : ClusterAccess.byKubeconfig(kubeconfig);
+        ClusterCredentials access = kubeconfig == null
+                ? ClusterCredentials.asAdministrator(layout())
+                : ClusterCredentials.byKubeconfig(kubeconfig);
         if (link) {
             System.out.println(access.link());
             return 0;
@@ -70,7 +71,7 @@ final class ConsoleCommand extends ClusterCommand {
         try {
             return writesToJournal()
                     ? instead
-                    : BEFORE_LINK + ClusterAccess.asAdministrator(layout).link();
+                    : BEFORE_LINK + ClusterCredentials.asAdministrator(layout).link();
         } catch (UserErrorException | IOException | GeneralSecurityException e) {
             return instead + "; failed to create one now: "
                     + String.valueOf(e.getMessage()).replaceAll("\\s+", " ");

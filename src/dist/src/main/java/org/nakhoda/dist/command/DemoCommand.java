@@ -4,7 +4,7 @@ import org.nakhoda.config.datadir.DataDirectoryLayout;
 import org.nakhoda.config.settings.Settings;
 import org.nakhoda.dist.cluster.ClusterStarter;
 import org.nakhoda.dist.demo.Demo;
-import org.nakhoda.dist.process.Distribution;
+import org.nakhoda.dist.process.DistributionLayout;
 import org.nakhoda.dist.progress.ProgressReporter;
 import org.nakhoda.host.UserErrorException;
 import picocli.CommandLine.Command;
@@ -34,7 +34,7 @@ final class DemoCommand extends ClusterCommand {
         }
         DataDirectoryLayout layout = new DataDirectoryLayout(settings.dataDir());
         try (ProgressReporter progress = ProgressReporter.onStandardOutput()) {
-            new ClusterStarter(settings, Distribution.current(), progress).run();
+            new ClusterStarter(settings, DistributionLayout.current(), progress).run();
             Demo.Outcome outcome = new Demo(layout.adminKubeconfig(), progress)
                     .run(layout.data().resolve("demo.yaml"), settings.nodeAddress());
             progress.close();

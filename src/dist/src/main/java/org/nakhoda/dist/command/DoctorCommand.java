@@ -6,9 +6,9 @@ import java.util.Map;
 import org.nakhoda.config.resolver.SettingsFile;
 import org.nakhoda.config.settings.Setting;
 import org.nakhoda.config.settings.Settings;
-import org.nakhoda.dist.doctor.DoctorReport;
+import org.nakhoda.dist.doctor.DoctorChecks;
 import org.nakhoda.dist.doctor.JoinCheck;
-import org.nakhoda.dist.process.Distribution;
+import org.nakhoda.dist.process.DistributionLayout;
 import org.nakhoda.host.UserErrorException;
 import org.nakhoda.host.join.BootstrapToken;
 import org.nakhoda.host.join.CaCertHash;
@@ -49,9 +49,9 @@ final class DoctorCommand extends ClusterCommand {
     @Override
     public Integer call() throws Exception {
         Settings settings = settings();
-        Distribution distribution = Distribution.current();
+        DistributionLayout distribution = DistributionLayout.current();
         if (server == null) {
-            return DoctorReport.of(settings, distribution, false).print(System.out) ? 0 : 1;
+            return DoctorChecks.of(settings, distribution, false).print(System.out) ? 0 : 1;
         }
         if (token == null || hash == null) {
             throw new UserErrorException(
@@ -61,7 +61,7 @@ final class DoctorCommand extends ClusterCommand {
         URI url = JoinParameters.url(server);
         Settings asked =
                 controlPlane ? settings : SettingsFile.with(settings, Map.of(Setting.MASTER_URL, url.toString()));
-        return DoctorReport.of(asked, distribution, controlPlane)
+        return DoctorChecks.of(asked, distribution, controlPlane)
                         .and(JoinCheck.of(
                                 url,
                                 asked,

@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.util.List;
 import org.nakhoda.config.datadir.DataDirectoryLayout;
 import org.nakhoda.dist.cluster.ClusterStopper;
-import org.nakhoda.dist.process.Distribution;
+import org.nakhoda.dist.process.DistributionLayout;
 import org.nakhoda.dist.progress.ProgressReporter;
 import org.nakhoda.host.UserErrorException;
 import picocli.CommandLine.Command;
@@ -44,7 +44,7 @@ final class DownCommand extends ClusterCommand {
             return 1;
         }
         try (ProgressReporter progress = ProgressReporter.onStandardOutput()) {
-            ClusterStopper stop = new ClusterStopper(layout, Distribution.current(), progress);
+            ClusterStopper stop = new ClusterStopper(layout, DistributionLayout.current(), progress);
             List<String> troubles = keepPods ? stop.runKeepingPods() : stop.run(purge);
             troubles.forEach(trouble -> System.err.println("failed: " + trouble));
             return troubles.isEmpty() ? 0 : 1;

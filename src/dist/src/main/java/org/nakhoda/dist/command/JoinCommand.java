@@ -7,8 +7,8 @@ import org.nakhoda.config.resolver.SettingsFile;
 import org.nakhoda.config.settings.Setting;
 import org.nakhoda.config.settings.Settings;
 import org.nakhoda.dist.cluster.ClusterStarter;
-import org.nakhoda.dist.masters.MasterJoinProgress;
-import org.nakhoda.dist.process.Distribution;
+import org.nakhoda.dist.masters.MasterJoinWaiter;
+import org.nakhoda.dist.process.DistributionLayout;
 import org.nakhoda.dist.progress.ProgressReporter;
 import org.nakhoda.dist.worker.WorkerJoiner;
 import org.nakhoda.host.join.BootstrapToken;
@@ -68,9 +68,10 @@ final class JoinCommand extends ClusterCommand {
         Settings asked = SettingsFile.with(settings(), Map.of(Setting.MASTER_URL, url.toString()));
         try (ProgressReporter progress = ProgressReporter.onStandardOutput()) {
             Settings agreed = new WorkerJoiner(asked, progress, InstantSource.system())
-                    .run(parsedToken, parsedHash, () -> new ClusterStarter(asked, Distribution.current(), progress)
+                    .run(parsedToken, parsedHash, () -> new ClusterStarter(
+                                    asked, DistributionLayout.current(), progress)
                             .checkHost(false));
-            ClusterStarter start = new ClusterStarter(agreed, Distribution.current(), progress);
+            ClusterStarter start = new ClusterStarter(agreed, DistributionLayout.current(), progress);
             boolean fresh = start.run();
             progress.close();
             System.out.print(UpCommand.summary(agreed, start.server(), fresh));
@@ -81,11 +82,12 @@ final class JoinCommand extends ClusterCommand {
         Settings asked = settings();
         try (ProgressReporter progress = ProgressReporter.onStandardOutput()) {
             Settings agreed = new MasterJoiner(asked, progress)
-                    .run(url, parsedToken, parsedHash, () -> new ClusterStarter(asked, Distribution.current(), progress)
+                    .run(url, parsedToken, parsedHash, () -> new ClusterStarter(
+                                    asked, DistributionLayout.current(), progress)
                             .checkHost(true));
-            ClusterStarter start = new ClusterStarter(agreed, Distribution.current(), progress);
+            ClusterStarter start = new ClusterStarter(agreed, DistributionLayout.current(), progress);
             boolean fresh =
-                    start.run(() -> MasterJoinProgress.at(agreed, url, progress).await(start::requireHope));
+                    start.run(() -> MasterJoinWaiter.at(agreed, url, progress).await(start::requireHope));
             progress.close();
             System.out.print(UpCommand.summary(agreed, start.server(), fresh));
             System.out.println("      nakhoda masters shows all masters; `nakhoda up --data-dir " + agreed.dataDir()

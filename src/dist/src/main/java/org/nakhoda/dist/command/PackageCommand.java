@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.nakhoda.dist.packaging.PackageBuilder;
-import org.nakhoda.dist.process.Distribution;
+import org.nakhoda.dist.process.DistributionLayout;
 import org.nakhoda.dist.progress.ProgressReporter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -23,7 +23,7 @@ final class PackageCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        Distribution build = Distribution.current();
+        DistributionLayout build = DistributionLayout.current();
         try (ProgressReporter progress = ProgressReporter.onStandardOutput()) {
             PackageBuilder packaging = new PackageBuilder(build, progress);
             Path folder = target.orElse(build.root().getParent()).toAbsolutePath();

@@ -7,7 +7,7 @@ import org.nakhoda.config.settings.Setting;
 import org.nakhoda.dist.cluster.DistributionSetup;
 import org.nakhoda.dist.cluster.LauncherWarmUp;
 import org.nakhoda.dist.cluster.RequiredPackages;
-import org.nakhoda.dist.process.Distribution;
+import org.nakhoda.dist.process.DistributionLayout;
 import org.nakhoda.dist.progress.ProgressReporter;
 import org.nakhoda.host.UserErrorException;
 import picocli.CommandLine.Command;
@@ -43,7 +43,7 @@ final class PrepareCommand implements Callable<Integer> {
             if (hostPackages && "root".equals(System.getProperty("user.name"))) {
                 installHostPackages(progress);
             }
-            new DistributionSetup(Distribution.current(), progress).run(!noClassArchives);
+            new DistributionSetup(DistributionLayout.current(), progress).run(!noClassArchives);
         }
         return 0;
     }

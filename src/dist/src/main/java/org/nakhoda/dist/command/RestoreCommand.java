@@ -12,7 +12,7 @@ import org.nakhoda.config.settings.Settings;
 import org.nakhoda.dist.backup.RestoreOperation;
 import org.nakhoda.dist.cluster.ClusterStarter;
 import org.nakhoda.dist.cluster.ClusterStopper;
-import org.nakhoda.dist.process.Distribution;
+import org.nakhoda.dist.process.DistributionLayout;
 import org.nakhoda.dist.progress.ProgressReporter;
 import org.nakhoda.host.UserErrorException;
 import picocli.CommandLine.Command;
@@ -68,7 +68,7 @@ final class RestoreCommand extends ClusterCommand {
                     ? restore.replace(file, asked, () -> stop(layout, progress), formerDatabase)
                     : restore.place(file, asked);
             progress.done("backup", "intact, created " + placed.header().created());
-            ClusterStarter start = new ClusterStarter(settings, Distribution.current(), progress);
+            ClusterStarter start = new ClusterStarter(settings, DistributionLayout.current(), progress);
             start.run();
             progress.close();
             System.out.print(summary(placed, layout));
@@ -82,7 +82,7 @@ final class RestoreCommand extends ClusterCommand {
     }
 
     private static void stop(DataDirectoryLayout layout, ProgressReporter progress) throws Exception {
-        List<String> troubles = new ClusterStopper(layout, Distribution.current(), progress).run(false);
+        List<String> troubles = new ClusterStopper(layout, DistributionLayout.current(), progress).run(false);
         if (!troubles.isEmpty()) {
             throw new UserErrorException(
                     "nothing was restored, because the cluster did not stop:\n" + String.join("\n", troubles));

@@ -4,7 +4,7 @@ import java.net.URI;
 import org.nakhoda.config.datadir.DataDirectoryLayout;
 import org.nakhoda.config.settings.Settings;
 import org.nakhoda.dist.cluster.ClusterStarter;
-import org.nakhoda.dist.process.Distribution;
+import org.nakhoda.dist.process.DistributionLayout;
 import org.nakhoda.dist.progress.ProgressReporter;
 import picocli.CommandLine.Command;
 
@@ -25,7 +25,7 @@ final class UpCommand extends ClusterCommand {
     public Integer call() throws Exception {
         Settings settings = settings();
         try (ProgressReporter progress = ProgressReporter.onStandardOutput()) {
-            ClusterStarter start = new ClusterStarter(settings, Distribution.current(), progress);
+            ClusterStarter start = new ClusterStarter(settings, DistributionLayout.current(), progress);
             boolean fresh = start.run();
             progress.close();
             System.out.print(summary(settings, start.server(), fresh));

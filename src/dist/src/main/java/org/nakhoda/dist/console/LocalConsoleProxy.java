@@ -52,7 +52,7 @@ public final class LocalConsoleProxy implements AutoCloseable {
         return thread;
     });
 
-    private LocalConsoleProxy(int port, ClusterAccess access) {
+    private LocalConsoleProxy(int port, ClusterCredentials access) {
         this.port = port;
         this.masters = new MasterSelector(access, eventLoop);
         this.cookies = new CookieIsolation(port);
@@ -62,7 +62,7 @@ public final class LocalConsoleProxy implements AutoCloseable {
      * @param port 0 for any; empty for the usual one, or any if that is taken
      * @throws UserErrorException if it cannot be had
      */
-    public static LocalConsoleProxy open(Optional<Integer> port, ClusterAccess access)
+    public static LocalConsoleProxy open(Optional<Integer> port, ClusterCredentials access)
             throws UserErrorException, IOException {
         List<ServerSocketChannel> ports;
         try {

@@ -43,7 +43,7 @@ final class MasterSelector {
     private static final int TIMEOUT_MILLIS = 3_000;
     private static final int HTTPS = 443;
 
-    private final ClusterAccess access;
+    private final ClusterCredentials access;
     private final EventLoopGroup eventLoop;
 
     /** The present one first. */
@@ -52,7 +52,7 @@ final class MasterSelector {
     /** A TLS connection whose handshake is complete. */
     record MasterConnection(URI url, Channel channel) {}
 
-    MasterSelector(ClusterAccess access, EventLoopGroup eventLoop) {
+    MasterSelector(ClusterCredentials access, EventLoopGroup eventLoop) {
         this.eventLoop = eventLoop;
         this.access = access;
         this.masters = new AtomicReference<>(access.masters());

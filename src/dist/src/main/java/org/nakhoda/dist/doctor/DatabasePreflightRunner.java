@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.nakhoda.config.settings.Settings;
-import org.nakhoda.dist.process.Distribution;
+import org.nakhoda.dist.process.DistributionLayout;
 import org.nakhoda.dist.process.JavaRuntime;
 
 /** Asks an external database whether it can hold a cluster, by the store's own program: the launcher knows no SQL. */
@@ -18,7 +18,7 @@ public final class DatabasePreflightRunner {
     private DatabasePreflightRunner() {}
 
     /** What is wrong, if anything that time does not heal. */
-    public static Optional<String> fault(Settings.Database database, Distribution distribution)
+    public static Optional<String> fault(Settings.Database database, DistributionLayout distribution)
             throws IOException, InterruptedException {
         distribution.unpack();
         List<String> command = new ArrayList<>(List.of(JavaRuntime.command()));

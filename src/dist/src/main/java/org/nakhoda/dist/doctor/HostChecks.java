@@ -16,10 +16,10 @@ import org.nakhoda.config.settings.Setting;
 import org.nakhoda.config.settings.Settings;
 import org.nakhoda.dist.host.HostNameWorkaround;
 import org.nakhoda.dist.host.HostPackages;
+import org.nakhoda.dist.host.HostProcessFinder;
 import org.nakhoda.dist.host.KernelFeatures;
-import org.nakhoda.dist.host.Processes;
-import org.nakhoda.dist.process.ClusterProcesses;
-import org.nakhoda.dist.process.Distribution;
+import org.nakhoda.dist.process.ClusterProcessSpecs;
+import org.nakhoda.dist.process.DistributionLayout;
 import org.nakhoda.dist.runtime.Containerd;
 import org.nakhoda.dist.runtime.CriSocketCheck;
 import org.nakhoda.host.datadir.DataDirectoryCheck;
@@ -32,10 +32,10 @@ public final class HostChecks {
             List.of(Path.of("/etc/resolv.conf"), Path.of("/run/systemd/resolve/resolv.conf"));
 
     private final Settings settings;
-    private final Distribution distribution;
+    private final DistributionLayout distribution;
     private final DataDirectoryLayout layout;
 
-    public HostChecks(Settings settings, Distribution distribution) {
+    public HostChecks(Settings settings, DistributionLayout distribution) {
         this.settings = settings;
         this.distribution = distribution;
         this.layout = new DataDirectoryLayout(settings.dataDir());
@@ -150,7 +150,7 @@ public final class HostChecks {
     }
 
     private boolean masterRuns() {
-        return runs(ClusterProcesses.MASTER);
+        return runs(ClusterProcessSpecs.MASTER);
     }
 
     private boolean runs(String component) {
@@ -168,7 +168,7 @@ public final class HostChecks {
                         settings.masterPorts(), settings.embeddedDatabase() && !databaseRuns()));
             }
         }
-        if (!settings.controlPlaneOnly() && !runs(ClusterProcesses.NODE)) {
+        if (!settings.controlPlaneOnly() && !runs(ClusterProcessSpecs.NODE)) {
             PortCheck.fault(PortCheck.ANY_ADDRESS, settings.kubeletPort(), "kubelet-port")
                     .ifPresent(faults::add);
         }
@@ -177,6 +177,7 @@ public final class HostChecks {
 
     private boolean databaseRuns() throws IOException {
         return Files.isDirectory(layout.postgres())
-                && !Processes.withArgument(layout.postgres() + "/", "postgres").isEmpty();
+                && !HostProcessFinder.withArgument(layout.postgres() + "/", "postgres")
+                        .isEmpty();
     }
 }

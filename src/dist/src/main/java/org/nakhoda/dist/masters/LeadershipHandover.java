@@ -39,14 +39,14 @@ public final class LeadershipHandover {
     }
 
     void run(String self, MastersApi api) throws UserErrorException, InterruptedException {
-        List<MasterEntry> masters = api.list();
+        List<MasterApiObject> masters = api.list();
         if (tooFewWithout(self, masters)) {
             progress.say("  the other masters have no quorum without this one: writes and leader election are"
                     + " unavailable until it is back");
             return;
         }
         boolean leads = masters.stream().anyMatch(master -> master.name().equals(self) && master.leads());
-        Optional<MasterEntry> successor = successor(self, masters);
+        Optional<MasterApiObject> successor = successor(self, masters);
         if (!leads || successor.isEmpty()) {
             return;
         }
@@ -56,8 +56,8 @@ public final class LeadershipHandover {
     }
 
     /** Whether the voters that are left are no majority; not said of the only one, which leaves nobody waiting. */
-    static boolean tooFewWithout(String self, List<MasterEntry> masters) {
-        long voters = masters.stream().filter(MasterEntry::votes).count();
+    static boolean tooFewWithout(String self, List<MasterApiObject> masters) {
+        long voters = masters.stream().filter(MasterApiObject::votes).count();
         long left = masters.stream()
                 .filter(master -> master.votes()
                         && !master.name().equals(self)
@@ -69,13 +69,13 @@ public final class LeadershipHandover {
     }
 
     /** Of those that vote, one without trouble that confirms commits and lacks least. */
-    static Optional<MasterEntry> successor(String self, List<MasterEntry> masters) {
+    static Optional<MasterApiObject> successor(String self, List<MasterApiObject> masters) {
         return masters.stream()
                 .filter(master -> !master.name().equals(self) && master.votes())
                 .min(Comparator.comparing(
-                                (MasterEntry master) -> !master.trouble().isEmpty())
+                                (MasterApiObject master) -> !master.trouble().isEmpty())
                         .thenComparing(master -> !master.synchronous())
                         .thenComparing(master -> master.lagBytes().orElse(Long.MAX_VALUE))
-                        .thenComparing(MasterEntry::name));
+                        .thenComparing(MasterApiObject::name));
     }
 }

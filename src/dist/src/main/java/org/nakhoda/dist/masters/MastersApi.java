@@ -76,16 +76,16 @@ public final class MastersApi {
     }
 
     /** @throws UserErrorException if nobody answers, or what the API server says is wrong */
-    List<MasterEntry> list() throws UserErrorException, InterruptedException {
+    List<MasterApiObject> list() throws UserErrorException, InterruptedException {
         JsonNode list = ask("GET", PATH, READ_LIMIT);
-        List<MasterEntry> masters = new ArrayList<>();
-        list.path("items").forEach(item -> masters.add(MasterEntry.read(item)));
+        List<MasterApiObject> masters = new ArrayList<>();
+        list.path("items").forEach(item -> masters.add(MasterApiObject.read(item)));
         remember(masters);
         return masters;
     }
 
     /** Who cannot write there, can still be shown the list. */
-    private void remember(List<MasterEntry> masters) {
+    private void remember(List<MasterApiObject> masters) {
         if (memory.isEmpty() || masters.isEmpty()) {
             return;
         }
@@ -99,13 +99,13 @@ public final class MastersApi {
     }
 
     public String table() throws UserErrorException, InterruptedException {
-        return MasterEntry.table(list());
+        return MasterApiObject.table(list());
     }
 
     /** The API server's URL of each master, by name. */
     public SortedMap<String, String> servers() throws UserErrorException, InterruptedException {
         SortedMap<String, String> found = new TreeMap<>();
-        for (MasterEntry master : list()) {
+        for (MasterApiObject master : list()) {
             found.put(master.name(), master.api().toString());
         }
         return found;

@@ -7,9 +7,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.nakhoda.dist.cluster.DistributionSetup;
-import org.nakhoda.dist.payara.PayaraServer;
-import org.nakhoda.dist.payara.WebApplication;
-import org.nakhoda.dist.process.Distribution;
+import org.nakhoda.dist.payara.ExplodedWar;
+import org.nakhoda.dist.payara.UnpackedPayaraServer;
+import org.nakhoda.dist.process.DistributionLayout;
 import org.nakhoda.dist.progress.ProgressReporter;
 import org.nakhoda.host.datadir.DirectoryTreeOperations;
 import org.nakhoda.host.join.VersionCheck;
@@ -27,11 +27,11 @@ public final class PackageBuilder {
     /** What preparing leaves behind that is of this machine. */
     private static final List<String> OF_THIS_MACHINE = List.of("images", "warm-up.log", "prepare.lock");
 
-    private final Distribution build;
+    private final DistributionLayout build;
     private final Architecture architecture;
     private final ProgressReporter progress;
 
-    public PackageBuilder(Distribution build, ProgressReporter progress) {
+    public PackageBuilder(DistributionLayout build, ProgressReporter progress) {
         this.build = build;
         this.architecture = Architecture.current();
         this.progress = progress;
@@ -45,7 +45,7 @@ public final class PackageBuilder {
         Path content = work.resolve(name(architecture));
         Files.createDirectories(content);
         progress.step("Java runtime", () -> {
-            new JavaImage(Path.of(System.getProperty("java.home"))).link(content.resolve("runtime"));
+            new JlinkRuntime(Path.of(System.getProperty("java.home"))).link(content.resolve("runtime"));
             return "";
         });
         progress.step("content", () -> {
@@ -89,9 +89,9 @@ public final class PackageBuilder {
         }
         addPlugin(content);
         copy(build.library(), content.resolve("lib"));
-        PayaraServer server = new PayaraServer(content.resolve("payara"));
+        UnpackedPayaraServer server = new UnpackedPayaraServer(content.resolve("payara"));
         server.unpack(Path.of(System.getProperty("java.home"), "bin", "java").toString(), build.payaraMicro());
-        new WebApplication(build.apiServerArchive(), content.resolve("apiserver")).unpack();
+        new ExplodedWar(build.apiServerArchive(), content.resolve("apiserver")).unpack();
         new NativeLibraryFilter(architecture).keepIn(content);
     }
 
@@ -117,7 +117,7 @@ public final class PackageBuilder {
     private static String prepare(Path content) throws IOException, InterruptedException {
         String said = run(List.of(content.resolve("nakhoda").toString(), "prepare"));
         for (String process : DistributionSetup.ARCHIVED) {
-            if (!Files.exists(new Distribution(content, content).classArchive(process))) {
+            if (!Files.exists(new DistributionLayout(content, content).classArchive(process))) {
                 throw new IOException("failed to create the class archive of the " + process + ":\n" + said.strip());
             }
         }

@@ -22,7 +22,7 @@ public final class PayaraDomain {
 
     private PayaraDomain() {}
 
-    /** @param server the unpacked server, see {@link PayaraServer} */
+    /** @param server the unpacked server, see {@link UnpackedPayaraServer} */
     public static void prepare(Path domain, Path server, Settings settings) throws IOException {
         DirectoryTreeOperations.delete(domain);
         PrivateFiles.createDirectory(domain);

@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 import org.nakhoda.config.datadir.DataDirectoryLayout;
 import org.nakhoda.config.datadir.PrivateFiles;
 import org.nakhoda.config.settings.Settings;
+import org.nakhoda.dist.host.HostProcessFinder;
 import org.nakhoda.dist.host.ProcessCapabilities;
-import org.nakhoda.dist.host.Processes;
 import org.nakhoda.dist.image.BundledImages;
 import org.nakhoda.host.datadir.DataPermissions;
 import org.nakhoda.host.datadir.DirectoryTreeOperations;
@@ -241,7 +241,7 @@ public final class Containerd {
 
     /** One for each pod, also while containerd is away. They name its socket in their arguments. */
     public List<ProcessRef> shims() throws IOException {
-        return Processes.withArgument(layout.containerd() + "/", "containerd-shim");
+        return HostProcessFinder.withArgument(layout.containerd() + "/", "containerd-shim");
     }
 
     /** The ids of the containers and sandboxes that have a process, or an exit code that nobody has asked for yet. */

@@ -14,13 +14,13 @@ public final class ContainerdLeakCleaner implements Runnable {
     /** Longer than the start of a sandbox takes between two of its steps. */
     private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(30);
 
-    private final LeakedShims shims;
-    private final LeakedNetworkNamespaces networks;
+    private final LeakedShimCleaner shims;
+    private final LeakedNetworkNamespaceCleaner networks;
     private final InstantSource clock;
 
     public ContainerdLeakCleaner(Containerd containerd, PidFile process, InstantSource clock) {
-        this.shims = new LeakedShims(containerd);
-        this.networks = new LeakedNetworkNamespaces(process);
+        this.shims = new LeakedShimCleaner(containerd);
+        this.networks = new LeakedNetworkNamespaceCleaner(process);
         this.clock = clock;
     }
 

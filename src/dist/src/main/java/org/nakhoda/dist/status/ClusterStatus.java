@@ -19,8 +19,8 @@ import org.nakhoda.config.resolver.SettingsFile;
 import org.nakhoda.config.settings.Settings;
 import org.nakhoda.dist.apiclient.LauncherApiClient;
 import org.nakhoda.dist.host.AddressChangeCheck;
-import org.nakhoda.dist.host.Processes;
-import org.nakhoda.dist.process.ClusterProcesses;
+import org.nakhoda.dist.host.HostProcessFinder;
+import org.nakhoda.dist.process.ClusterProcessSpecs;
 import org.nakhoda.dist.runtime.Containerd;
 import org.nakhoda.host.pki.CertificateExpiryCheck;
 import org.nakhoda.host.process.PidFile;
@@ -96,7 +96,7 @@ public record ClusterStatus(boolean started, List<Component> components, List<St
         ClusterStatus read() throws IOException, InterruptedException {
             List<String> remarks = new ArrayList<>();
             boolean hosted = pid(PidFile.SERVER).isPresent();
-            String master = hosted ? PidFile.SERVER : ClusterProcesses.MASTER;
+            String master = hosted ? PidFile.SERVER : ClusterProcessSpecs.MASTER;
             boolean mayAnswer = settings.worker() || pid(master).isPresent();
             Optional<LauncherApiClient> api = mayAnswer ? probe() : Optional.empty();
             LauncherApiClient.Response readiness =
@@ -115,11 +115,11 @@ public record ClusterStatus(boolean started, List<Component> components, List<St
             if (!settings.controlPlaneOnly()) {
                 if (settings.criSocket().isEmpty()) {
                     boolean answers = new Containerd(layout).answers();
-                    components.add(component(ClusterProcesses.CONTAINERD, answers ? "ok" : "not responding"));
+                    components.add(component(ClusterProcessSpecs.CONTAINERD, answers ? "ok" : "not responding"));
                 }
                 boolean nodeReady = ready && api.get().nodeReady(settings.nodeName());
-                components.add(component(ClusterProcesses.NODE, nodeReady ? "ok" : "node is not ready"));
-                components.add(component(ClusterProcesses.DNS, new DnsReadiness(layout).health()));
+                components.add(component(ClusterProcessSpecs.NODE, nodeReady ? "ok" : "node is not ready"));
+                components.add(component(ClusterProcessSpecs.DNS, new DnsReadiness(layout).health()));
             }
             remarks.add("");
             if (ready) {
@@ -163,7 +163,7 @@ public record ClusterStatus(boolean started, List<Component> components, List<St
 
         /** The postmaster is the one of its processes that is started by the master. */
         private Component database() throws IOException {
-            Optional<ProcessRef> server = Processes.withArgument(layout.postgres() + "/", "postgres").stream()
+            Optional<ProcessRef> server = HostProcessFinder.withArgument(layout.postgres() + "/", "postgres").stream()
                     .findFirst();
             return component("postgres", server, "ok");
         }

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.nakhoda.config.datadir.DataDirectoryLayout;
-import org.nakhoda.dist.process.ClusterProcesses;
+import org.nakhoda.dist.process.ClusterProcessSpecs;
 import org.nakhoda.dist.progress.ProgressReporter;
 import org.nakhoda.dist.runtime.Containerd;
 import org.nakhoda.dist.supervise.ExitHistory;
@@ -26,8 +26,11 @@ public final class ReadinessWaiter {
     private static final Duration SOON = Duration.ofSeconds(3);
     private static final Duration POLL = Duration.ofMillis(200);
     private static final int HOPELESS = 2;
-    private static final List<String> COMPONENTS =
-            List.of(ClusterProcesses.MASTER, ClusterProcesses.CONTAINERD, ClusterProcesses.NODE, ClusterProcesses.DNS);
+    private static final List<String> COMPONENTS = List.of(
+            ClusterProcessSpecs.MASTER,
+            ClusterProcessSpecs.CONTAINERD,
+            ClusterProcessSpecs.NODE,
+            ClusterProcessSpecs.DNS);
 
     private final DataDirectoryLayout layout;
     private final ProgressReporter progress;
@@ -107,7 +110,7 @@ public final class ReadinessWaiter {
         }
         for (String component : COMPONENTS) {
             if (new ExitHistory(layout.run(), component).failuresSince(begin) >= HOPELESS) {
-                String advice = component.equals(ClusterProcesses.CONTAINERD)
+                String advice = component.equals(ClusterProcessSpecs.CONTAINERD)
                         ? ". " + new Containerd(layout).resetAdvice()
                         : "";
                 throw new UserErrorException(

@@ -141,7 +141,7 @@ final class MasterLivenessCheck implements Runnable {
 
     private static boolean changePriority(ProcessRef master, boolean lower) throws InterruptedException {
         try {
-            return lower ? CompilerPriority.lower(master) : CompilerPriority.restore(master);
+            return lower ? JitCompilerPriority.lower(master) : JitCompilerPriority.restore(master);
         } catch (IOException e) {
             LOG.debug("Failed to change the priority of process {}: {}", master.pid(), e.getMessage());
             return false;

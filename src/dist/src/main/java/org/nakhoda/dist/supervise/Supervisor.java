@@ -18,8 +18,8 @@ import org.nakhoda.config.resolver.SettingsFile;
 import org.nakhoda.config.settings.Settings;
 import org.nakhoda.dist.apiclient.LauncherApiClient;
 import org.nakhoda.dist.output.LogFormatter;
-import org.nakhoda.dist.process.ClusterProcesses;
-import org.nakhoda.dist.process.Distribution;
+import org.nakhoda.dist.process.ClusterProcessSpecs;
+import org.nakhoda.dist.process.DistributionLayout;
 import org.nakhoda.dist.process.ProcessSpec;
 import org.nakhoda.dist.runtime.Containerd;
 import org.nakhoda.dist.runtime.ContainerdLeakCleaner;
@@ -54,16 +54,16 @@ public final class Supervisor {
             ProcessRef self = ProcessRef.of(ProcessHandle.current().pid()).orElseThrow();
             pidFile.write(self);
             begin("pid file", () -> keep(pidFile, self));
-            Distribution.current().markAsRunning(layout);
-            List<ProcessSpec> children = ClusterProcesses.of(settings, Distribution.current());
+            DistributionLayout.current().markAsRunning(layout);
+            List<ProcessSpec> children = ClusterProcessSpecs.of(settings, DistributionLayout.current());
             for (ProcessSpec child : children) {
                 begin(child.name(), new SupervisedProcess(child, layout.run(), ProcessRestartBackoff.DEFAULT));
             }
             if (!settings.worker()) {
                 startMasterWatch(layout, settings);
             }
-            if (children.stream().anyMatch(child -> child.name().equals(ClusterProcesses.CONTAINERD))) {
-                PidFile containerd = new PidFile(layout.run(), ClusterProcesses.CONTAINERD);
+            if (children.stream().anyMatch(child -> child.name().equals(ClusterProcessSpecs.CONTAINERD))) {
+                PidFile containerd = new PidFile(layout.run(), ClusterProcessSpecs.CONTAINERD);
                 begin(
                         "containerd leak cleaner",
                         new ContainerdLeakCleaner(new Containerd(layout), containerd, Clock.systemUTC()));
@@ -119,7 +119,7 @@ public final class Supervisor {
         begin(
                 "master liveness check",
                 new MasterLivenessCheck(
-                        new PidFile(layout.run(), ClusterProcesses.MASTER),
+                        new PidFile(layout.run(), ClusterProcessSpecs.MASTER),
                         probe::get,
                         reload,
                         layout.masters(),
@@ -134,7 +134,7 @@ public final class Supervisor {
             try (Stream<Path> logs = Files.list(layout.logs())) {
                 for (Path log :
                         logs.filter(file -> file.toString().endsWith(".log")).toList()) {
-                    LogRotation.DEFAULT.rotateIfLarge(log);
+                    CopyTruncateLogRotation.DEFAULT.rotateIfLarge(log);
                 }
             } catch (IOException e) {
                 LOG.warn("Failed to rotate the logs in {}: {}", layout.logs(), e.getMessage());

@@ -24,7 +24,7 @@ import org.nakhoda.config.settings.InvalidSettingsException;
 import org.nakhoda.config.settings.Setting;
 import org.nakhoda.config.settings.Settings;
 import org.nakhoda.dist.apiclient.LauncherApiClient;
-import org.nakhoda.dist.process.ClusterProcesses;
+import org.nakhoda.dist.process.ClusterProcessSpecs;
 import org.nakhoda.dist.progress.ProgressReporter;
 import org.nakhoda.host.UserErrorException;
 import org.nakhoda.host.certificate.CertificateDeniedException;
@@ -104,7 +104,7 @@ public final class WorkerJoiner {
             new CertificateFiles(layout.pki(), IDENTITY).replace(identity);
             SettingsFile.writeChosen(layout.chosenSettings(), agreed);
             // The agent of a removed worker may still be running. The supervisor restarts it with the new certificate.
-            Optional<ProcessRef> agent = new PidFile(layout.run(), ClusterProcesses.NODE).running();
+            Optional<ProcessRef> agent = new PidFile(layout.run(), ClusterProcessSpecs.NODE).running();
             if (agent.isPresent()) {
                 agent.get().stop(LIMIT);
             }

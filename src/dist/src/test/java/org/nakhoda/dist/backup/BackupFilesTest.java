@@ -80,8 +80,8 @@ class BackupFilesTest {
                 DOCUMENT);
     }
 
-    private BackupFile.Written write(byte[] sent, KeyFile... keys) throws IOException {
-        return BackupFile.write(new ByteArrayInputStream(sent), List.of(keys), file, records -> {});
+    private BackupFileWriter.Written write(byte[] sent, KeyFile... keys) throws IOException {
+        return BackupFileWriter.write(new ByteArrayInputStream(sent), List.of(keys), file, records -> {});
     }
 
     private static KeyFile key(String name, String text) {
@@ -106,7 +106,7 @@ class BackupFilesTest {
 
     @Test
     void what_the_cluster_sends_is_in_the_file_as_it_was_and_only_its_owner_reads_it() throws Exception {
-        BackupFile.Written written = write(sent());
+        BackupFileWriter.Written written = write(sent());
 
         assertThat(unpacked()).isEqualTo(new String(sent(), StandardCharsets.UTF_8));
         assertThat(written.records()).isEqualTo(3);

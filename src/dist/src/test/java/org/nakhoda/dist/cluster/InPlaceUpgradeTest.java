@@ -12,8 +12,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.config.datadir.DataDirectoryLayout;
-import org.nakhoda.dist.process.ClusterProcesses;
-import org.nakhoda.dist.process.Distribution;
+import org.nakhoda.dist.process.ClusterProcessSpecs;
+import org.nakhoda.dist.process.DistributionLayout;
 import org.nakhoda.dist.progress.ProgressReporter;
 import org.nakhoda.host.process.PidFile;
 import org.nakhoda.host.process.ProcessRef;
@@ -36,8 +36,8 @@ class InPlaceUpgradeTest {
         layout = new DataDirectoryLayout(folder.resolve("data"));
         Files.createDirectories(layout.run());
         supervisor = start(PidFile.SUPERVISOR);
-        master = start(ClusterProcesses.MASTER);
-        containerd = start(ClusterProcesses.CONTAINERD);
+        master = start(ClusterProcessSpecs.MASTER);
+        containerd = start(ClusterProcessSpecs.CONTAINERD);
     }
 
     @AfterEach
@@ -59,7 +59,7 @@ class InPlaceUpgradeTest {
 
     @Test
     void the_same_build_leaves_all_as_it_is() throws Exception {
-        Distribution build = build("only");
+        DistributionLayout build = build("only");
         build.markAsRunning(layout);
 
         assertThat(new InPlaceUpgrade(layout, build, progress).retire()).isFalse();
@@ -76,10 +76,10 @@ class InPlaceUpgradeTest {
         return started;
     }
 
-    private Distribution build(String name) throws IOException {
+    private DistributionLayout build(String name) throws IOException {
         Path root = folder.resolve(name);
         Files.createDirectories(root.resolve("lib"));
         Files.createDirectories(root.resolve("apiserver"));
-        return new Distribution(root, root);
+        return new DistributionLayout(root, root);
     }
 }

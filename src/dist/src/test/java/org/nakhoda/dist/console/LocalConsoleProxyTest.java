@@ -46,7 +46,7 @@ class LocalConsoleProxyTest {
 
     private final Master first = new Master("first");
     private final Master second = new Master("second");
-    private ClusterAccess access;
+    private ClusterCredentials access;
     private LocalConsoleProxy console;
 
     LocalConsoleProxyTest() throws IOException {}
@@ -152,7 +152,7 @@ class LocalConsoleProxyTest {
     @BeforeEach
     void open() throws Exception {
         Kubeconfig.writeAdmin(folder.resolve("kubeconfig"), folder.resolve("pki"), first.url());
-        access = ClusterAccess.byKubeconfig(folder.resolve("kubeconfig"));
+        access = ClusterCredentials.byKubeconfig(folder.resolve("kubeconfig"));
         console = LocalConsoleProxy.open(Optional.of(0), access);
     }
 
@@ -207,7 +207,7 @@ class LocalConsoleProxyTest {
                 clusters: [{name: c, cluster: {server: '%s', certificate-authority: pki/ca.crt}}]
                 users: [{name: u, user: {token: mine}}]""".formatted(first.url()));
         console.close();
-        access = ClusterAccess.byKubeconfig(file);
+        access = ClusterCredentials.byKubeconfig(file);
         console = LocalConsoleProxy.open(Optional.of(0), access);
 
         assertThat(access.link(console.address())).matches("http://localhost:\\d+/console/#/login\\?ticket=of-first");
@@ -354,7 +354,7 @@ class LocalConsoleProxyTest {
                         LocalConsoleProxy.open(Optional.of(console.address().getPort()), access))
                 .isInstanceOf(UserErrorException.class)
                 .hasMessageContaining("choose another port, or 0 for any");
-        assertThatThrownBy(() -> ClusterAccess.byKubeconfig(empty))
+        assertThatThrownBy(() -> ClusterCredentials.byKubeconfig(empty))
                 .isInstanceOf(UserErrorException.class)
                 .hasMessageContaining("--kubeconfig " + empty);
     }

@@ -7,14 +7,14 @@ import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.config.settings.Settings;
-import org.nakhoda.dist.process.Distribution;
+import org.nakhoda.dist.process.DistributionLayout;
 
 class HostChecksTest {
     private static HostChecks of(Map<String, String> given) {
         Map<String, String> values = new HashMap<>(
                 Map.of("data-dir", "/var/tmp/" + "x".repeat(100), "node-name", "one", "node-address", "127.0.0.1"));
         values.putAll(given);
-        return new HostChecks(Settings.of(values), new Distribution(Path.of(""), Path.of("")));
+        return new HostChecks(Settings.of(values), new DistributionLayout(Path.of(""), Path.of("")));
     }
 
     @Test

@@ -17,8 +17,8 @@ import org.nakhoda.config.datadir.DataDirectoryLayout;
 import org.nakhoda.config.resolver.SettingsFile;
 import org.nakhoda.config.settings.Settings;
 import org.nakhoda.dist.cluster.ClusterStopper;
-import org.nakhoda.dist.process.ClusterProcesses;
-import org.nakhoda.dist.process.Distribution;
+import org.nakhoda.dist.process.ClusterProcessSpecs;
+import org.nakhoda.dist.process.DistributionLayout;
 import org.nakhoda.dist.progress.ProgressReporter;
 import org.nakhoda.host.process.PidFile;
 import org.nakhoda.host.process.ProcessRef;
@@ -116,7 +116,7 @@ class LeadershipHandoverTest {
 
     @Test
     void aLearnersAbsenceIsNoLoss() {
-        MasterEntry voter = entry("voter", true, 0, "");
+        MasterApiObject voter = entry("voter", true, 0, "");
 
         assertThat(LeadershipHandover.tooFewWithout("learner", List.of(voter))).isFalse();
         assertThat(LeadershipHandover.tooFewWithout("voter", List.of(voter))).isFalse();
@@ -138,18 +138,18 @@ class LeadershipHandoverTest {
 
     @Test
     void theSuccessorIsWhoConfirmsCommitsAndLacksLeast() {
-        MasterEntry far = entry("far", true, 500, "");
-        MasterEntry near = entry("near", true, 0, "");
-        MasterEntry asynchronous = entry("asynchronous", false, 0, "");
-        MasterEntry troubled = entry("troubled", true, 0, "cannot be reached");
+        MasterApiObject far = entry("far", true, 500, "");
+        MasterApiObject near = entry("near", true, 0, "");
+        MasterApiObject asynchronous = entry("asynchronous", false, 0, "");
+        MasterApiObject troubled = entry("troubled", true, 0, "cannot be reached");
 
         assertThat(LeadershipHandover.successor("one", List.of(far, troubled, asynchronous, near)))
                 .contains(near);
         assertThat(LeadershipHandover.successor("near", List.of(near))).isEmpty();
     }
 
-    private static MasterEntry entry(String name, boolean synchronous, long lag, String trouble) {
-        return new MasterEntry(
+    private static MasterApiObject entry(String name, boolean synchronous, long lag, String trouble) {
+        return new MasterApiObject(
                 name,
                 "10.0.0.1",
                 6443,
@@ -179,11 +179,11 @@ class LeadershipHandoverTest {
                         Integer.toString(server.uri().getPort()),
                         "control-plane-only",
                         "true")));
-        new PidFile(layout.run(), ClusterProcesses.MASTER)
+        new PidFile(layout.run(), ClusterProcessSpecs.MASTER)
                 .write(ProcessRef.of(master.pid()).orElseThrow());
     }
 
     private List<String> down(boolean purge) throws Exception {
-        return new ClusterStopper(layout, new Distribution(directory, directory), progress).run(purge);
+        return new ClusterStopper(layout, new DistributionLayout(directory, directory), progress).run(purge);
     }
 }

@@ -30,7 +30,7 @@ import org.nakhoda.config.settings.FreePorts;
 import org.nakhoda.config.settings.Setting;
 import org.nakhoda.config.settings.Settings;
 import org.nakhoda.dist.cluster.ClusterStarter;
-import org.nakhoda.dist.process.Distribution;
+import org.nakhoda.dist.process.DistributionLayout;
 import org.nakhoda.dist.progress.ProgressReporter;
 import org.nakhoda.host.UserErrorException;
 import org.nakhoda.host.join.BootstrapToken;
@@ -292,8 +292,9 @@ class MasterJoinTest {
         server.says(JOIN, 200, halfAnswer.toString());
         assertThatThrownBy(() -> join(server.uri(), server.hash())).hasMessageContaining("lacks pki/sa.key");
 
-        assertThatThrownBy(() ->
-                        new ClusterStarter(settings(Map.of()), new Distribution(directory, directory), progress).run())
+        assertThatThrownBy(() -> new ClusterStarter(
+                                settings(Map.of()), new DistributionLayout(directory, directory), progress)
+                        .run())
                 .isInstanceOf(UserErrorException.class)
                 .hasMessageContaining("has not finished joining");
 
@@ -336,7 +337,7 @@ class MasterJoinTest {
             Settings settings = settings(Map.of(
                     "api-port", Integer.toString(FreePorts.on("127.0.0.1")),
                     "peer-port", Integer.toString(peer.getLocalPort())));
-            ClusterStarter start = new ClusterStarter(settings, new Distribution(directory, directory), progress);
+            ClusterStarter start = new ClusterStarter(settings, new DistributionLayout(directory, directory), progress);
 
             assertThatThrownBy(() -> start.checkHost(true))
                     .isInstanceOf(UserErrorException.class)

@@ -27,7 +27,7 @@ import org.nakhoda.host.datadir.DirectoryTreeOperations;
  * @param archive the WAR
  * @param directory where it is unpacked
  */
-public record WebApplication(Path archive, Path directory) {
+public record ExplodedWar(Path archive, Path directory) {
     private static final String LIBRARIES = "WEB-INF/lib/";
     private static final String CLASSES = "WEB-INF/classes/";
 

@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 import org.nakhoda.host.process.ProcessRef;
 
 /** The machine's processes, found by their command lines. */
-public final class Processes {
-    private Processes() {}
+public final class HostProcessFinder {
+    private HostProcessFinder() {}
 
     /** Processes of a program, one of whose arguments begins with this text. */
     public static List<ProcessRef> withArgument(String argument, String program) throws IOException {

@@ -6,11 +6,11 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class PayaraServerTest {
+class UnpackedPayaraServerTest {
     /** An absolute path in a class archive would lead nowhere after the move, and the server would not start. */
     @Test
     void the_class_path_holds_wherever_the_distribution_is_moved() {
-        PayaraServer server = new PayaraServer(Path.of("/opt/nakhoda/payara"));
+        UnpackedPayaraServer server = new UnpackedPayaraServer(Path.of("/opt/nakhoda/payara"));
 
         List<Path> libraries =
                 List.of(Path.of("/opt/nakhoda/lib/jackson-annotations-2"), Path.of("/opt/nakhoda/lib/netty-4"));

@@ -19,11 +19,11 @@ import org.nakhoda.config.backup.BackupWriter;
 import org.nakhoda.config.datadir.PrivateFiles;
 
 /** Makes the file of a backup. */
-final class BackupFile {
+final class BackupFileWriter {
     private static final int BUFFER = 64 * 1024;
     private static final int TOLD_EVERY = 1000;
 
-    private BackupFile() {}
+    private BackupFileWriter() {}
 
     /** @param records objects and events */
     record Written(BackupHeader header, long records) {}

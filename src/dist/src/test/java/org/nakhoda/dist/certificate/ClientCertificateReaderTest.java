@@ -17,7 +17,7 @@ import org.nakhoda.config.settings.Settings;
 import org.nakhoda.host.pki.ClusterPki;
 import org.nakhoda.host.pki.Kubeconfig;
 
-class CertificateFileTest {
+class ClientCertificateReaderTest {
     @TempDir
     static Path directory;
 
@@ -57,6 +57,6 @@ class CertificateFileTest {
     }
 
     private static X509Certificate read(String text) throws Exception {
-        return CertificateFile.read(Files.writeString(directory.resolve("file"), text), pki);
+        return ClientCertificateReader.read(Files.writeString(directory.resolve("file"), text), pki);
     }
 }

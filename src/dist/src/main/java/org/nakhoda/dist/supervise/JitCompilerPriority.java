@@ -14,11 +14,11 @@ import org.nakhoda.host.process.ProcessRef;
  * takes half of the processors from the very code that it makes faster. Afterwards it gets its share back: throughput under
  * load hangs on it. Linux gives each thread a priority of its own; only root may raise one again.
  */
-final class CompilerPriority {
+final class JitCompilerPriority {
     private static final String OPTIMIZER_THREAD = "C2 CompilerThre";
     private static final int LOWEST = 19;
 
-    private CompilerPriority() {}
+    private JitCompilerPriority() {}
 
     /** @return whether there was such a thread */
     static boolean lower(ProcessRef process) throws IOException, InterruptedException {

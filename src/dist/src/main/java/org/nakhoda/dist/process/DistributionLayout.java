@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nakhoda.config.datadir.DataDirectoryLayout;
 import org.nakhoda.config.datadir.PrivateFiles;
-import org.nakhoda.dist.payara.PayaraServer;
-import org.nakhoda.dist.payara.WebApplication;
+import org.nakhoda.dist.payara.ExplodedWar;
+import org.nakhoda.dist.payara.UnpackedPayaraServer;
 import org.nakhoda.host.join.VersionCheck;
 
 /**
@@ -30,21 +30,21 @@ import org.nakhoda.host.join.VersionCheck;
  *
  * @param home the repository or installation, for messages
  */
-public record Distribution(Path home, Path root) {
+public record DistributionLayout(Path home, Path root) {
 
     /** System properties set by the script. */
     public static final String HOME_PROPERTY = "nakhoda.home";
 
     public static final String ROOT_PROPERTY = "nakhoda.dist";
 
-    public static Distribution current() {
+    public static DistributionLayout current() {
         String home = System.getProperty(HOME_PROPERTY);
         String root = System.getProperty(ROOT_PROPERTY);
         if (home == null || root == null) {
             throw new IllegalStateException(
                     "start the launcher with the `nakhoda` script, which sets the location of the distribution");
         }
-        return new Distribution(Path.of(home), Path.of(root));
+        return new DistributionLayout(Path.of(home), Path.of(root));
     }
 
     public Path library() {
@@ -77,8 +77,8 @@ public record Distribution(Path home, Path root) {
 
     /** Unpacks the application server and the application unless that was done; several starts may ask for it at once. */
     public void unpack() throws IOException, InterruptedException {
-        PayaraServer server = new PayaraServer(payara());
-        WebApplication application = application();
+        UnpackedPayaraServer server = new UnpackedPayaraServer(payara());
+        ExplodedWar application = application();
         // whoever finds all there needs no lock, nor the right to write where another user has built
         if (server.unpacked() && application.unpacked()) {
             return;
@@ -151,8 +151,8 @@ public record Distribution(Path home, Path root) {
     }
 
     /** The WAR, and where it is unpacked. */
-    public WebApplication application() {
-        return new WebApplication(apiServerArchive(), apiServer());
+    public ExplodedWar application() {
+        return new ExplodedWar(apiServerArchive(), apiServer());
     }
 
     private static List<Path> jars(Path libraries) {

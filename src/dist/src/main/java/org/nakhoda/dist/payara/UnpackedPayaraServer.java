@@ -14,7 +14,7 @@ import org.nakhoda.host.process.HostCommand;
  * The unpacked application server. Unpacked, its libraries are on the JVM's own class path: it starts in half the time,
  * and their classes can be archived.
  */
-public record PayaraServer(Path directory) {
+public record UnpackedPayaraServer(Path directory) {
     private static final List<String> OPENS = List.of(
             "java.base/jdk.internal.loader",
             "java.base/jdk.internal.misc",
@@ -63,7 +63,7 @@ public record PayaraServer(Path directory) {
      * the process has to be started: a class archive keeps it as it is given, and tells classes from there where they come
      * from. The server asks for that, and a folder that was moved would give no answer.
      *
-     * @param libraries {@link WebApplication#libraries}, and the one with {@link PayaraMain}
+     * @param libraries {@link ExplodedWar#libraries}, and the one with {@link PayaraMain}
      */
     public List<String> jvmOptions(List<Path> libraries) {
         List<String> options = new ArrayList<>();

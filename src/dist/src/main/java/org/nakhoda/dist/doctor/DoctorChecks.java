@@ -11,25 +11,25 @@ import java.util.Map;
 import org.nakhoda.config.datadir.DataDirectoryLayout;
 import org.nakhoda.config.settings.Setting;
 import org.nakhoda.config.settings.Settings;
-import org.nakhoda.dist.host.HostFirewall;
+import org.nakhoda.dist.host.HostFirewallCheck;
 import org.nakhoda.dist.host.HostPackages;
-import org.nakhoda.dist.process.Distribution;
+import org.nakhoda.dist.process.DistributionLayout;
 import org.nakhoda.host.process.PidFile;
 
 /** All checks of this machine with some settings, whether or not their cluster runs. */
-public final class DoctorReport {
+public final class DoctorChecks {
     private final List<PreflightCheck> checks = new ArrayList<>();
 
     /** Advice that does not make the examination fail, by subject. */
     private final Map<String, String> notes = new LinkedHashMap<>();
 
-    private DoctorReport() {}
+    private DoctorChecks() {}
 
     /** @param master whether it is to be one of several masters, if it is not yet */
-    public static DoctorReport of(Settings settings, Distribution distribution, boolean master)
+    public static DoctorChecks of(Settings settings, DistributionLayout distribution, boolean master)
             throws IOException, InterruptedException {
         DataDirectoryLayout layout = new DataDirectoryLayout(settings.dataDir());
-        DoctorReport all = new DoctorReport();
+        DoctorChecks all = new DoctorChecks();
         HostChecks host = new HostChecks(settings, distribution);
         all.checks.addAll(host.atOnce(master || Files.isDirectory(layout.masters())));
         List<String> missing = host.missingPackages();
@@ -39,7 +39,7 @@ public final class DoctorReport {
             all.checks.add(packages(String.join(" ", missing)));
         }
         if (!settings.controlPlaneOnly()) {
-            all.checks.add(new PreflightCheck("firewall", () -> HostFirewall.problems(settings)));
+            all.checks.add(new PreflightCheck("firewall", () -> HostFirewallCheck.problems(settings)));
         }
         if (new PidFile(layout.run(), PidFile.SUPERVISOR).running().isPresent()) {
             all.checks.addAll(RunningClusterChecks.of(settings, InstantSource.system()));
@@ -58,7 +58,7 @@ public final class DoctorReport {
                                 + "); install them with the host's package manager"));
     }
 
-    public DoctorReport and(PreflightCheck check) {
+    public DoctorChecks and(PreflightCheck check) {
         checks.add(check);
         return this;
     }

@@ -12,12 +12,12 @@ import org.nakhoda.config.datadir.PrivateFiles;
 import org.nakhoda.config.settings.Settings;
 import org.nakhoda.dist.host.HostNameWorkaround;
 import org.nakhoda.dist.payara.PayaraDomain;
-import org.nakhoda.dist.payara.PayaraServer;
+import org.nakhoda.dist.payara.UnpackedPayaraServer;
 import org.nakhoda.dist.runtime.Containerd;
 import org.nakhoda.host.datadir.DnsFiles;
 
 /** Which processes a cluster has on this machine, and how each is started. */
-public final class ClusterProcesses {
+public final class ClusterProcessSpecs {
     public static final String MASTER = "master";
     public static final String CONTAINERD = "containerd";
     public static final String NODE = "node";
@@ -29,18 +29,18 @@ public final class ClusterProcesses {
     private static final String QUICK_KEY_STORES = "-Dkeystore.pkcs12.keyPbeIterationCount=1";
 
     private final Settings settings;
-    private final Distribution distribution;
+    private final DistributionLayout distribution;
     private final DataDirectoryLayout layout;
 
-    private ClusterProcesses(Settings settings, Distribution distribution) {
+    private ClusterProcessSpecs(Settings settings, DistributionLayout distribution) {
         this.settings = settings;
         this.distribution = distribution;
         this.layout = new DataDirectoryLayout(settings.dataDir());
     }
 
     /** In the order in which they start. */
-    public static List<ProcessSpec> of(Settings settings, Distribution distribution) throws IOException {
-        return new ClusterProcesses(settings, distribution).all();
+    public static List<ProcessSpec> of(Settings settings, DistributionLayout distribution) throws IOException {
+        return new ClusterProcessSpecs(settings, distribution).all();
     }
 
     private List<ProcessSpec> all() throws IOException {
@@ -80,16 +80,16 @@ public final class ClusterProcesses {
         return all;
     }
 
-    public static List<String> dnsCommand(Settings settings, Distribution distribution) throws IOException {
+    public static List<String> dnsCommand(Settings settings, DistributionLayout distribution) throws IOException {
         return inUtf8(agentCommand(settings, distribution, "dns"));
     }
 
     /** @param action one that {@code org.nakhoda.node.Agent} knows */
-    public static List<String> agentCommand(Settings settings, Distribution distribution, String action)
+    public static List<String> agentCommand(Settings settings, DistributionLayout distribution, String action)
             throws IOException {
         DataDirectoryLayout layout = new DataDirectoryLayout(settings.dataDir());
         Path logging = layout.run().resolve("node-logging.properties");
-        try (InputStream in = ClusterProcesses.class.getResourceAsStream("/org/nakhoda/dist/logging.properties")) {
+        try (InputStream in = ClusterProcessSpecs.class.getResourceAsStream("/org/nakhoda/dist/logging.properties")) {
             PrivateFiles.write(
                     logging,
                     new String(in.readAllBytes(), StandardCharsets.UTF_8)
@@ -123,7 +123,7 @@ public final class ClusterProcesses {
     }
 
     private List<String> masterArguments() throws IOException {
-        PayaraServer server = new PayaraServer(distribution.payara());
+        UnpackedPayaraServer server = new UnpackedPayaraServer(distribution.payara());
         String password =
                 Files.readString(layout.pki().resolve("keystore.password")).strip();
         List<String> arguments = new ArrayList<>(masterJvmOptions(MasterHeapSize.of(settings.masterHeap())));
@@ -152,12 +152,12 @@ public final class ClusterProcesses {
     }
 
     /** Modules and class path of a master. */
-    public static List<String> serverOptions(Distribution distribution) throws IOException {
+    public static List<String> serverOptions(DistributionLayout distribution) throws IOException {
         List<Path> libraries = new ArrayList<>(distribution.application().libraries());
         distribution.libraries().stream()
                 .filter(jar -> jar.getFileName().toString().startsWith("nakhoda-dist-"))
                 .forEach(libraries::add);
-        return new PayaraServer(distribution.payara()).jvmOptions(libraries);
+        return new UnpackedPayaraServer(distribution.payara()).jvmOptions(libraries);
     }
 
     /** What a class archive is tied to besides the class path. */

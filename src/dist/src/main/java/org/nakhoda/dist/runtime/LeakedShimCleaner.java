@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.nakhoda.dist.host.Processes;
+import org.nakhoda.dist.host.HostProcessFinder;
 import org.nakhoda.host.process.ProcessRef;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -13,13 +13,13 @@ import org.slf4j.LoggerFactory;
  * A containerd that dies while it starts or deletes a sandbox leaves a shim that serves nothing and never ends. Whatever is young, has a
  * process or keeps an exit code is left alone: a stray has had no child at two looks, and containerd knows no task of it.
  */
-final class LeakedShims {
-    private static final Logger LOG = LoggerFactory.getLogger(LeakedShims.class);
+final class LeakedShimCleaner {
+    private static final Logger LOG = LoggerFactory.getLogger(LeakedShimCleaner.class);
 
     private final Containerd containerd;
     private Set<ProcessRef> idleBefore = Set.of();
 
-    LeakedShims(Containerd containerd) {
+    LeakedShimCleaner(Containerd containerd) {
         this.containerd = containerd;
     }
 
@@ -32,7 +32,7 @@ final class LeakedShims {
         }
         List<String> tasks = containerd.tasks();
         for (ProcessRef shim : idle(suspects)) {
-            List<String> arguments = Processes.arguments(shim);
+            List<String> arguments = HostProcessFinder.arguments(shim);
             int flag = arguments.indexOf("-id");
             if (flag >= 0 && !tasks.contains(arguments.get(flag + 1))) {
                 LOG.info(

@@ -12,8 +12,8 @@ import java.nio.file.StandardOpenOption;
  * so on) and the file itself is cut to nothing. Lines written in between the two may be lost; that is the price of a writer
  * that need not know.
  */
-record LogRotation(long mostBytes, int keep) {
-    static final LogRotation DEFAULT = new LogRotation(20L << 20, 3);
+record CopyTruncateLogRotation(long mostBytes, int keep) {
+    static final CopyTruncateLogRotation DEFAULT = new CopyTruncateLogRotation(20L << 20, 3);
 
     /** @return whether it was rotated */
     boolean rotateIfLarge(Path log) throws IOException {

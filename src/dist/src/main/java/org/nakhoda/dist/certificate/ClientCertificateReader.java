@@ -18,8 +18,8 @@ import org.nakhoda.host.UserErrorException;
 import tools.jackson.databind.JsonNode;
 
 /** Reads the client certificate from a PEM file or a kubeconfig. */
-public final class CertificateFile {
-    private CertificateFile() {}
+public final class ClientCertificateReader {
+    private ClientCertificateReader() {}
 
     /**
      * @param pki with the CAs of this cluster

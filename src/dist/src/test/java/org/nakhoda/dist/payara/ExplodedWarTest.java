@@ -19,7 +19,7 @@ import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class WebApplicationTest {
+class ExplodedWarTest {
     private static final String DESCRIPTOR = "WEB-INF/payara-web.xml";
     private static final Map<String, String> CONTENTS = Map.of(
             DESCRIPTOR,
@@ -38,7 +38,7 @@ class WebApplicationTest {
 
     @Test
     void the_server_sees_beans_alone_and_all_else_is_found_by_a_class_loader() throws IOException {
-        WebApplication application = application(CONTENTS);
+        ExplodedWar application = application(CONTENTS);
 
         application.unpack();
 
@@ -67,7 +67,7 @@ class WebApplicationTest {
     }
 
     private FileTime dateOfOurClasses(Map<String, String> contents) throws IOException {
-        WebApplication application = application(contents);
+        ExplodedWar application = application(contents);
         application.unpack();
         return Files.getLastModifiedTime(application.directory().resolve("WEB-INF/lib/nakhoda-apiserver.jar.aside"));
     }
@@ -75,7 +75,7 @@ class WebApplicationTest {
     @Test
     void a_signed_library_loses_its_signature_and_nothing_else() throws IOException {
         String manifest = "Manifest-Version: 1.0\nMulti-Release: true\n\nName: A.class\nSHA-256-Digest: AA==\n\n";
-        WebApplication application = application(Map.of(
+        ExplodedWar application = application(Map.of(
                 "WEB-INF/lib/a.jar",
                 zipped(Map.of(
                         JarFile.MANIFEST_NAME,
@@ -98,7 +98,7 @@ class WebApplicationTest {
 
     @Test
     void it_is_unpacked_again_only_when_the_archive_is_newer() throws IOException {
-        WebApplication application = application(CONTENTS);
+        ExplodedWar application = application(CONTENTS);
         assertThat(application.unpacked()).isFalse();
 
         application.unpack();
@@ -111,7 +111,7 @@ class WebApplicationTest {
 
     @Test
     void what_lay_there_before_is_gone() throws IOException {
-        WebApplication application = application(CONTENTS);
+        ExplodedWar application = application(CONTENTS);
         Path old = application.directory().resolve("WEB-INF/lib/jackson-core-2.jar.aside");
         Files.createDirectories(old.getParent());
         Files.writeString(old, "old");
@@ -123,16 +123,16 @@ class WebApplicationTest {
 
     @Test
     void an_archive_that_reaches_outside_itself_is_refused() throws IOException {
-        WebApplication application = application(Map.of("../outside", "x"));
+        ExplodedWar application = application(Map.of("../outside", "x"));
 
         assertThatThrownBy(application::unpack).isInstanceOf(IOException.class).hasMessageContaining("../outside");
         assertThat(folder.resolve("outside")).doesNotExist();
     }
 
-    private WebApplication application(Map<String, String> contents) throws IOException {
+    private ExplodedWar application(Map<String, String> contents) throws IOException {
         Path archive =
                 Files.writeString(folder.resolve("apiserver.war"), zipped(contents), StandardCharsets.ISO_8859_1);
-        return new WebApplication(archive, folder.resolve("apiserver"));
+        return new ExplodedWar(archive, folder.resolve("apiserver"));
     }
 
     /** A character for each byte. */

@@ -11,8 +11,8 @@ import java.nio.file.StandardOpenOption;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class LogRotationTest {
-    private final LogRotation rotation = new LogRotation(10, 2);
+class CopyTruncateLogRotationTest {
+    private final CopyTruncateLogRotation rotation = new CopyTruncateLogRotation(10, 2);
 
     @TempDir
     Path directory;

@@ -27,7 +27,7 @@ import org.nakhoda.host.join.MasterGroupFile;
  * UNHEARD --the leader reaches it--> COPYING --receives the write-ahead log--> CATCHING_UP --no lag--> WAITING --votes--> end
  * </pre>
  */
-public final class MasterJoinProgress {
+public final class MasterJoinWaiter {
     private static final Duration TIMEOUT = Duration.ofMinutes(4);
     private static final Duration POLL = Duration.ofMillis(500);
     private static final Pattern NUMBERS = Pattern.compile("\\d+");
@@ -56,7 +56,7 @@ public final class MasterJoinProgress {
     }
 
     /** @param server a master that was there before and can be asked */
-    public static MasterJoinProgress at(Settings settings, URI server, ProgressReporter progress)
+    public static MasterJoinWaiter at(Settings settings, URI server, ProgressReporter progress)
             throws IOException, GeneralSecurityException {
         DataDirectoryLayout layout = new DataDirectoryLayout(settings.dataDir());
         List<URI> servers = new ArrayList<>(List.of(server));
@@ -66,7 +66,7 @@ public final class MasterJoinProgress {
             }
         });
         servers.add(LauncherApiClient.localServer(settings.apiAddress(), settings.apiPort()));
-        return new MasterJoinProgress(
+        return new MasterJoinWaiter(
                 settings,
                 new MastersApi(servers, layout.pki()),
                 LauncherApiClient.of(settings, layout),
@@ -74,7 +74,7 @@ public final class MasterJoinProgress {
                 TIMEOUT);
     }
 
-    MasterJoinProgress(
+    MasterJoinWaiter(
             Settings settings, MastersApi masters, LauncherApiClient own, ProgressReporter progress, Duration timeout) {
         this.settings = settings;
         this.layout = new DataDirectoryLayout(settings.dataDir());
@@ -97,12 +97,12 @@ public final class MasterJoinProgress {
         String trouble = "";
         long moved = System.nanoTime();
         while (true) {
-            Optional<MasterEntry> self = Optional.empty();
+            Optional<MasterApiObject> self = Optional.empty();
             try {
                 self = masters.list().stream()
                         .filter(entry -> entry.name().equals(settings.nodeName()))
                         .findFirst();
-                trouble = self.map(MasterEntry::trouble).orElse("this master is not a member of the cluster");
+                trouble = self.map(MasterApiObject::trouble).orElse("this master is not a member of the cluster");
             } catch (UserErrorException e) {
                 trouble = e.getMessage();
             }
@@ -139,7 +139,7 @@ public final class MasterJoinProgress {
         }
     }
 
-    private void arrive(MasterEntry self) {
+    private void arrive(MasterApiObject self) {
         if (stage.compareTo(Stage.CATCHING_UP) < 0) {
             progress.done("database", "copied");
         }
@@ -150,22 +150,22 @@ public final class MasterJoinProgress {
     }
 
     /** @return what has to change for it to be said that something moves */
-    private String show(Optional<MasterEntry> self) throws IOException {
+    private String show(Optional<MasterApiObject> self) throws IOException {
         long size = stage.compareTo(Stage.COPYING) <= 0 ? databaseSize() : 0;
         String detail = "";
         if (self.isPresent()) {
             if (self.get().lagBytes().isPresent()) {
                 long lag = self.get().lagBytes().getAsLong();
                 enter(lag == 0 ? Stage.WAITING : Stage.CATCHING_UP);
-                detail = lag == 0 ? "" : MasterEntry.bytes(lag) + " behind";
+                detail = lag == 0 ? "" : MasterApiObject.bytes(lag) + " behind";
             } else {
                 enter(Stage.COPYING);
-                detail = MasterEntry.bytes(size);
+                detail = MasterApiObject.bytes(size);
             }
             sayTrouble(self.get().trouble());
         }
         progress.update(stage.text + (detail.isEmpty() ? "" : ", " + detail));
-        return stage + detail + self.map(MasterEntry::role).orElse("");
+        return stage + detail + self.map(MasterApiObject::role).orElse("");
     }
 
     private void enter(Stage next) {

@@ -19,8 +19,8 @@ import org.slf4j.LoggerFactory;
  * whose such a namespace is, and other runtimes have theirs in the same folder. So a stray is one that was made about the time when
  * this containerd died, and has neither a process nor an address a whole look later.
  */
-final class LeakedNetworkNamespaces {
-    private static final Logger LOG = LoggerFactory.getLogger(LeakedNetworkNamespaces.class);
+final class LeakedNetworkNamespaceCleaner {
+    private static final Logger LOG = LoggerFactory.getLogger(LeakedNetworkNamespaceCleaner.class);
     private static final Path DIRECTORY = Path.of("/run/netns");
 
     /** How long containerd may take to write a name down, on a disk that is busy. */
@@ -31,7 +31,7 @@ final class LeakedNetworkNamespaces {
     private Instant seenAt = Instant.EPOCH;
     private List<String> suspects = List.of();
 
-    LeakedNetworkNamespaces(PidFile containerd) {
+    LeakedNetworkNamespaceCleaner(PidFile containerd) {
         this.containerd = containerd;
     }
 

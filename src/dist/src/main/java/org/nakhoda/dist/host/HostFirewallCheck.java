@@ -13,8 +13,8 @@ import org.nakhoda.host.process.HostCommand;
  * Finds out whether ufw or firewalld blocks the pods' traffic. It prints the commands and does not run them: they also open this machine's
  * own ports to pods, which is for the administrator to decide.
  */
-public final class HostFirewall {
-    private HostFirewall() {}
+public final class HostFirewallCheck {
+    private HostFirewallCheck() {}
 
     /** What is blocked and how to allow it, for each such firewall. */
     public static List<String> problems(Settings settings) throws IOException, InterruptedException {

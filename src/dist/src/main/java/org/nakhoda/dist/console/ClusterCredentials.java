@@ -32,7 +32,7 @@ import org.nakhoda.host.join.MasterGroupFile;
 import org.nakhoda.host.pki.ClientTls;
 
 /** Somebody's access to a cluster: where its masters are, how they are recognized, and the credential for which they give tickets. */
-public final class ClusterAccess {
+public final class ClusterCredentials {
     private static final Duration LIMIT = Duration.ofSeconds(15);
     private static final int SERVER_FAULT = 500;
 
@@ -48,7 +48,7 @@ public final class ClusterAccess {
      * @param shown how a browser reaches the first
      * @param anonymous believes the same servers as {@code own}, and shows no certificate
      */
-    ClusterAccess(List<URI> known, URI shown, SSLContext own, Optional<String> token, SSLContext anonymous) {
+    ClusterCredentials(List<URI> known, URI shown, SSLContext own, Optional<String> token, SSLContext anonymous) {
         this.known = List.copyOf(known);
         this.shown = shown;
         this.own = own;
@@ -57,7 +57,7 @@ public final class ClusterAccess {
     }
 
     /** @throws UserErrorException if no master was started in that folder */
-    public static ClusterAccess asAdministrator(DataDirectoryLayout layout)
+    public static ClusterCredentials asAdministrator(DataDirectoryLayout layout)
             throws UserErrorException, IOException, GeneralSecurityException {
         Settings settings = LocalMaster.settings(layout);
         List<URI> servers = new ArrayList<>(List.of(settings.apiServer()));
@@ -66,7 +66,7 @@ public final class ClusterAccess {
                 servers.add(server);
             }
         });
-        return new ClusterAccess(
+        return new ClusterCredentials(
                 servers,
                 settings.apiAddress().equals("0.0.0.0") ? settings.apiServerForOthers() : settings.apiServer(),
                 ClientTls.ofAdministrator(layout.pki()),
@@ -90,7 +90,7 @@ public final class ClusterAccess {
     }
 
     /** @throws UserErrorException if it is no kubeconfig of a cluster that speaks TLS */
-    public static ClusterAccess byKubeconfig(Path file)
+    public static ClusterCredentials byKubeconfig(Path file)
             throws UserErrorException, IOException, GeneralSecurityException {
         if (!Files.isReadable(file)) {
             throw new UserErrorException("--kubeconfig " + file + ": the file does not exist or is not readable");
@@ -111,7 +111,7 @@ public final class ClusterAccess {
                     + " is not a master URL of the form https://HOST:PORT");
         }
         URI root = URI.create("https://" + server.getRawAuthority());
-        return new ClusterAccess(
+        return new ClusterCredentials(
                 List.of(root),
                 root,
                 SSLUtils.sslContext(config),

@@ -9,7 +9,7 @@ import org.nakhoda.host.UserErrorException;
 import org.nakhoda.host.process.HostCommand;
 
 /** A Java runtime with no more than the cluster's processes use. */
-record JavaImage(Path jdk) {
+record JlinkRuntime(Path jdk) {
     /**
      * What the libraries name, and what they look for by reflection: the application server asks for beans (java.desktop),
      * agents (java.instrument) and login (java.security.jgss) when it boots.

@@ -19,7 +19,7 @@ import org.nakhoda.dist.apiclient.LauncherApiClient;
 import org.nakhoda.dist.progress.ProgressReporter;
 import org.nakhoda.host.UserErrorException;
 
-class MasterJoinProgressTest {
+class MasterJoinWaiterTest {
     private static final String LIST = "GET /apis/nakhoda.org/v1/masters";
 
     @TempDir
@@ -102,10 +102,10 @@ class MasterJoinProgressTest {
                 + "{\"metadata\":{\"name\":\"two\"},\"status\":" + status + "}]}";
     }
 
-    private MasterJoinProgress arrival(Duration patience) throws Exception {
+    private MasterJoinWaiter arrival(Duration patience) throws Exception {
         Settings settings = Settings.of(Map.of(
                 "data-dir", directory.resolve("two").toString(), "node-name", "two", "node-address", "127.0.0.1"));
-        return new MasterJoinProgress(
+        return new MasterJoinWaiter(
                 settings,
                 new MastersApi(List.of(server.uri()), server.pki()),
                 new LauncherApiClient(server.uri(), server.pki()),

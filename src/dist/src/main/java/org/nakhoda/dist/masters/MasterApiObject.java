@@ -17,7 +17,7 @@ import tools.jackson.databind.JsonNode;
  * @param contact how long ago the leader heard of it
  * @param trouble in words, empty if there is none
  */
-record MasterEntry(
+record MasterApiObject(
         String name,
         String address,
         int apiPort,
@@ -32,12 +32,12 @@ record MasterEntry(
     private static final String FORMAT = "%-20s %-9s %-8s %6s %10s %8s  %-24s %s";
     private static final List<String> UNITS = List.of("KiB", "MiB", "GiB", "TiB");
 
-    static MasterEntry read(JsonNode master) {
+    static MasterApiObject read(JsonNode master) {
         JsonNode spec = master.path("spec");
         JsonNode status = master.path("status");
         JsonNode lag = status.path("lagBytes");
         JsonNode contact = status.path("lastContactSeconds");
-        return new MasterEntry(
+        return new MasterApiObject(
                 master.path("metadata").path("name").asString(""),
                 spec.path("address").asString(""),
                 spec.path("apiPort").asInt(0),
@@ -64,10 +64,10 @@ record MasterEntry(
         return role.equalsIgnoreCase("leader");
     }
 
-    static String table(List<MasterEntry> masters) {
+    static String table(List<MasterApiObject> masters) {
         StringBuilder text =
                 new StringBuilder(line("NAME", "ROLE", "PRIMARY", "EPOCH", "LAG", "CONTACT", "ADDRESS", "TROUBLE"));
-        for (MasterEntry master : masters) {
+        for (MasterApiObject master : masters) {
             text.append(line(
                     master.name(),
                     master.role().isEmpty() ? "-" : master.role(),

@@ -17,8 +17,8 @@ import org.nakhoda.config.settings.FreePorts;
 import org.nakhoda.config.settings.Settings;
 import org.nakhoda.dist.apiclient.LauncherApiClient;
 import org.nakhoda.dist.payara.PayaraDomain;
-import org.nakhoda.dist.process.ClusterProcesses;
-import org.nakhoda.dist.process.Distribution;
+import org.nakhoda.dist.process.ClusterProcessSpecs;
+import org.nakhoda.dist.process.DistributionLayout;
 import org.nakhoda.dist.process.JavaRuntime;
 import org.nakhoda.dist.progress.ProgressReporter;
 import org.nakhoda.host.pki.ClusterPki;
@@ -27,18 +27,18 @@ import org.nakhoda.host.pki.ClusterPki;
  * One run of a master in a folder of its own, with a launcher and an agent that talk to it, so that Java can keep the classes that
  * each has loaded. Without an archive everything works, only slower, so that a run that fails is said and no more.
  */
-final class ClassArchives {
+final class ClassArchiveBuilder {
     private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
-    private final Distribution distribution;
+    private final DistributionLayout distribution;
     private final Path log;
     private final Path madeFor;
     private final Map<String, Process> started = new LinkedHashMap<>();
 
-    ClassArchives(Distribution distribution) {
+    ClassArchiveBuilder(DistributionLayout distribution) {
         this.distribution = distribution;
         this.log = distribution.root().resolve("warm-up.log");
-        this.madeFor = Path.of(distribution.classArchive(ClusterProcesses.MASTER) + ".options");
+        this.madeFor = Path.of(distribution.classArchive(ClusterProcessSpecs.MASTER) + ".options");
     }
 
     /** An archive is refused, and all of it, by a process with other libraries or modules than it was made for. */
@@ -55,7 +55,7 @@ final class ClassArchives {
     }
 
     private String conditions() throws IOException {
-        List<String> lines = new ArrayList<>(ClusterProcesses.serverOptions(distribution));
+        List<String> lines = new ArrayList<>(ClusterProcessSpecs.serverOptions(distribution));
         List<Path> libraries = new ArrayList<>(distribution.libraries());
         libraries.addAll(distribution.application().libraries());
         for (Path library : libraries) {
@@ -96,18 +96,18 @@ final class ClassArchives {
     private void warmUp(Settings settings, DataDirectoryLayout layout) throws Exception {
         prepare(layout, settings);
         Process master = start(
-                ClusterProcesses.MASTER,
-                ClusterProcesses.of(settings, distribution).get(0).command());
+                ClusterProcessSpecs.MASTER,
+                ClusterProcessSpecs.of(settings, distribution).get(0).command());
         if (!awaitReady(master, LauncherApiClient.of(settings, layout))) {
             return;
         }
         start(DistributionSetup.LAUNCHER, launcherCommand(layout));
-        start(ClusterProcesses.NODE, ClusterProcesses.agentCommand(settings, distribution, "warm-up"));
+        start(ClusterProcessSpecs.NODE, ClusterProcessSpecs.agentCommand(settings, distribution, "warm-up"));
         new WarmUpRequests(settings.apiServer(), layout.pki()).run();
         keep(DistributionSetup.LAUNCHER);
-        keep(ClusterProcesses.NODE);
+        keep(ClusterProcessSpecs.NODE);
         master.destroy();
-        keep(ClusterProcesses.MASTER);
+        keep(ClusterProcessSpecs.MASTER);
     }
 
     private List<String> launcherCommand(DataDirectoryLayout layout) {
@@ -115,8 +115,8 @@ final class ClassArchives {
                 JavaRuntime.command(),
                 "-Xmx128m",
                 "-XX:+UseSerialGC",
-                "-D" + Distribution.HOME_PROPERTY + "=" + distribution.home(),
-                "-D" + Distribution.ROOT_PROPERTY + "=" + distribution.root(),
+                "-D" + DistributionLayout.HOME_PROPERTY + "=" + distribution.home(),
+                "-D" + DistributionLayout.ROOT_PROPERTY + "=" + distribution.root(),
                 "-cp",
                 distribution.classPath(),
                 "org.nakhoda.dist.Nakhoda",

@@ -24,7 +24,7 @@ class ErrorResponsesTest {
         }
 
         assertThat(logged)
-                .map(line -> line.split(" ", -1)[1])
+                .map(line -> line.replace("Failed to handle GET ", ""))
                 .containsExactly("/console/port/...", "/console/port/...", "/console/api", "/api/v1/pods");
     }
 }

@@ -137,8 +137,7 @@ final class NodeAgent implements AutoCloseable {
 
         PodStatusWriter writer = opened(new PodStatusWriter(client, executor));
         PodStatusSink statuses = new MirrorPodStatusSink(client, writer, podInformer, () -> own(nodes), executor);
-        ApiReferencedObjects objects =
-                new ApiReferencedObjects(client, services::all, () -> allocatable(own(nodes)), clock);
+        ApiReferencedObjects objects = new ApiReferencedObjects(client, services, () -> allocatable(own(nodes)), clock);
 
         AgentContext around = new AgentContext(
                 settings,

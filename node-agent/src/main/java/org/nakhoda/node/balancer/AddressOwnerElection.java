@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Collection;
-import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -18,15 +18,19 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.api.net.IpRange;
+import org.nakhoda.node.peers.NodeSummaries;
 
 /**
  * Chooses the node that announces a load balancer address. All nodes reach the same result without communicating, and a node that joins or
- * leaves moves only its own addresses. A service without endpoints has nobody.
+ * leaves moves only its own addresses. A service without endpoints has nobody. Not thread-safe.
  */
 final class AddressOwnerElection {
-    private static final String EXCLUDED = "node.kubernetes.io/exclude-from-external-load-balancers";
 
     private final List<IpRange> pool;
+    /** The previous call's results, because an election hashes every candidate's name. */
+    private Map<IpAddress, Outcome> outcomes = Map.of();
+
+    private record Outcome(List<String> candidates, Optional<String> winner) {}
 
     AddressOwnerElection(List<IpRange> pool) {
         this.pool = List.copyOf(pool);
@@ -47,20 +51,27 @@ final class AddressOwnerElection {
                 .map(node -> node.getMetadata().getName())
                 .toList();
         SortedSet<IpAddress> won = new TreeSet<>();
+        Map<IpAddress, Outcome> next = new HashMap<>();
         for (Service service : services) {
             List<IpAddress> addresses = addresses(service);
             Set<String> answering = addresses.isEmpty() ? Set.of() : endpoints.apply(service);
             if (!answering.isEmpty()) {
                 boolean local = "Local".equals(service.getSpec().getExternalTrafficPolicy());
-                List<String> candidates = able.stream()
-                        .filter(node -> !local || answering.contains(node))
-                        .toList();
-                addresses.stream()
-                        .filter(address ->
-                                winner(address, candidates).filter(own::equals).isPresent())
-                        .forEach(won::add);
+                List<String> candidates =
+                        local ? able.stream().filter(answering::contains).toList() : able;
+                for (IpAddress address : addresses) {
+                    Outcome last = outcomes.get(address);
+                    Optional<String> winner = last != null && last.candidates().equals(candidates)
+                            ? last.winner()
+                            : winner(address, candidates);
+                    next.put(address, new Outcome(candidates, winner));
+                    if (winner.filter(own::equals).isPresent()) {
+                        won.add(address);
+                    }
+                }
             }
         }
+        outcomes = next;
         return won;
     }
 
@@ -82,7 +93,7 @@ final class AddressOwnerElection {
         Map<String, String> labels = node.getMetadata().getLabels();
         return node.getStatus() != null
                 && node.getMetadata().getDeletionTimestamp() == null
-                && (labels == null || !labels.containsKey(EXCLUDED))
+                && (labels == null || !labels.containsKey(NodeSummaries.EXCLUDED_FROM_BALANCERS))
                 && has(node, "Ready")
                 && !has(node, "NetworkUnavailable");
     }
@@ -93,7 +104,10 @@ final class AddressOwnerElection {
     }
 
     private static Optional<String> winner(IpAddress address, List<String> candidates) {
-        return candidates.stream().min(Comparator.comparing(node -> hash(node + "#" + address)));
+        return candidates.stream()
+                .map(node -> Map.entry(node, hash(node + "#" + address)))
+                .min(Map.Entry.comparingByValue())
+                .map(Map.Entry::getKey);
     }
 
     private static String hash(String text) {

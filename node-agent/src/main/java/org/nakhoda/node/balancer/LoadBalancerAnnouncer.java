@@ -1,21 +1,26 @@
 package org.nakhoda.node.balancer;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.api.net.IpRange;
 import org.nakhoda.client.informer.Informer;
+import org.nakhoda.client.informer.InformerEvent;
 import org.nakhoda.client.informer.Informers;
+import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.config.settings.Settings;
 import org.nakhoda.node.firewall.NftTableFingerprint;
+import org.nakhoda.node.peers.NodeSummaries;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,14 +31,17 @@ public final class LoadBalancerAnnouncer implements AutoCloseable {
     private static final Duration RENEWAL = Duration.ofSeconds(20);
 
     private static final Duration PAUSE = Duration.ofMillis(1100);
-    private static final String BALANCED = "balanced";
+    private static final String BY_SERVICE = "balancer-service";
     private static final String SERVICE_NAME = "kubernetes.io/service-name";
 
     private final String nodeName;
     private final List<IpRange> pool;
-    private final Informer<Node> nodes;
+    private final NodeSummaries nodes;
     private final Informer<Service> services;
     private final Informer<EndpointSlice> slices;
+    /** The Services of type LoadBalancer. */
+    private final Set<ObjectName> balancers = ConcurrentHashMap.newKeySet();
+
     private final ProxyNeighborAddresses link;
     private final Thread worker = new Thread(this::work, "pool-announcer");
     private final Object lock = new Object();
@@ -45,22 +53,46 @@ public final class LoadBalancerAnnouncer implements AutoCloseable {
     private boolean closed;
 
     /** @param informers not started yet */
-    public LoadBalancerAnnouncer(Settings settings, Informers informers) {
+    public LoadBalancerAnnouncer(Settings settings, Informers informers, NodeSummaries nodes) {
         this.nodeName = settings.nodeName();
         this.pool = settings.balancerAddresses().orElse(List.of());
-        this.nodes = informers.of(Node.class);
+        this.nodes = nodes;
         this.services = informers.of(Service.class);
         this.slices = informers.of(EndpointSlice.class);
         this.link = new ProxyNeighborAddresses(IpAddress.parse(settings.nodeAddress()));
         worker.setDaemon(true);
         if (!pool.isEmpty()) {
-            services.index(
-                    BALANCED,
-                    service -> "LoadBalancer".equals(service.getSpec().getType()) ? List.of(BALANCED) : List.of());
+            slices.index(BY_SERVICE, slice -> serviceOf(slice).map(ObjectName::toString).stream()
+                    .toList());
             nodes.onChange(change -> changed());
-            services.onChange(change -> changed());
-            slices.onChange(change -> changed());
+            services.onChange(this::serviceChanged);
+            slices.onChange(this::sliceChanged);
         }
+    }
+
+    private void serviceChanged(InformerEvent<Service> change) {
+        ObjectName name = ObjectName.of(change.latest());
+        if (!change.isDeletion()
+                && "LoadBalancer".equals(change.latest().getSpec().getType())) {
+            balancers.add(name);
+            changed();
+        } else if (balancers.remove(name)) {
+            changed();
+        }
+    }
+
+    private void sliceChanged(InformerEvent<EndpointSlice> change) {
+        if (Stream.concat(change.before().stream(), change.after().stream())
+                .flatMap(slice -> serviceOf(slice).stream())
+                .anyMatch(balancers::contains)) {
+            changed();
+        }
+    }
+
+    private static Optional<ObjectName> serviceOf(EndpointSlice slice) {
+        return Optional.ofNullable(slice.getMetadata().getLabels())
+                .map(labels -> labels.get(SERVICE_NAME))
+                .map(name -> new ObjectName(slice.getMetadata().getNamespace(), name));
     }
 
     /** To be called once the informers are synced. */
@@ -86,7 +118,13 @@ public final class LoadBalancerAnnouncer implements AutoCloseable {
             while (!isClosed()) {
                 boolean changed = awaitChange(fresh ? PAUSE : NftTableFingerprint.CHECK_INTERVAL);
                 if (changed) {
-                    won = election.won(nodeName, services.indexed(BALANCED, BALANCED), nodes.all(), this::endpoints);
+                    won = election.won(
+                            nodeName,
+                            balancers.stream()
+                                    .flatMap(name -> services.get(name).stream())
+                                    .toList(),
+                            nodes.all(),
+                            this::endpoints);
                 }
                 try {
                     if (changed || fresh || System.nanoTime() - renewedAt > RENEWAL.toNanos() || !link.isIntact()) {
@@ -128,10 +166,7 @@ public final class LoadBalancerAnnouncer implements AutoCloseable {
     }
 
     private Set<String> endpoints(Service service) {
-        String name = service.getMetadata().getName();
-        return slices.inNamespace(service.getMetadata().getNamespace()).stream()
-                .filter(slice -> slice.getMetadata().getLabels() != null
-                        && name.equals(slice.getMetadata().getLabels().get(SERVICE_NAME)))
+        return slices.indexed(BY_SERVICE, ObjectName.of(service).toString()).stream()
                 .flatMap(slice -> slice.getEndpoints().stream())
                 .filter(endpoint -> endpoint.getConditions() == null
                         || !Boolean.FALSE.equals(endpoint.getConditions().getReady()))

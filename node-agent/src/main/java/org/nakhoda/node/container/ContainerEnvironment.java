@@ -42,7 +42,7 @@ final class ContainerEnvironment {
         String namespace = pod.getMetadata().getNamespace();
         boolean links = !Boolean.FALSE.equals(pod.getSpec().getEnableServiceLinks());
         Variables all = new Variables();
-        ServiceEnvVars.of(objects.services(), namespace, links)
+        ServiceEnvVars.of(objects.services(namespace), namespace, links)
                 .forEach((name, value) -> all.values.put(name, ByteString.copyFromUtf8(value)));
         for (EnvFromSource source : container.getEnvFrom()) {
             addAll(namespace, source, all);

@@ -27,6 +27,7 @@ final class NetworkRepair {
     private KernelNetworkState verified;
 
     private Set<String> options = Set.of();
+    private final RouteTableReader routeTable = new RouteTableReader();
 
     /** The link of each pod address. The CNI plugin adds the route, and only the kernel knows it. */
     private final Map<IpAddress, String> podLinks = new HashMap<>();
@@ -44,7 +45,7 @@ final class NetworkRepair {
 
     /** @param podCidrs this node's; none if another network connects the pods */
     void run(List<IpRange> podCidrs, Setup setup) throws IOException {
-        List<Route> routes = KernelNetworkState.readRoutes();
+        List<Route> routes = routeTable.read();
         restorePodRoutes(routes, podCidrs);
         KernelNetworkState before = KernelNetworkState.read(routes, options);
         if (before.equals(verified)) {
@@ -54,7 +55,7 @@ final class NetworkRepair {
         options = setup.run();
         // A state after a setup that changed something may already contain the next foreign change, so the next pass
         // runs it again.
-        if (before.equals(KernelNetworkState.read(KernelNetworkState.readRoutes(), options))) {
+        if (before.equals(KernelNetworkState.read(routeTable.read(), options))) {
             verified = before;
         }
     }

@@ -1,9 +1,7 @@
 package org.nakhoda.node.network;
 
-import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Service;
-import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,7 +19,6 @@ import org.nakhoda.api.net.IpRange.Family;
 import org.nakhoda.api.retry.Backoff;
 import org.nakhoda.client.event.EventRecorder;
 import org.nakhoda.client.informer.Informers;
-import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.queue.WorkQueue;
 import org.nakhoda.client.reconcile.ControllerRunner;
 import org.nakhoda.client.reconcile.Result;
@@ -35,6 +32,7 @@ import org.nakhoda.node.dns.ZoneSource;
 import org.nakhoda.node.event.ObjectWarnings;
 import org.nakhoda.node.firewall.IptablesForwardRules;
 import org.nakhoda.node.firewall.NftTableFingerprint;
+import org.nakhoda.node.peers.NodeSummaries;
 import org.nakhoda.node.policy.PolicyEnforcer;
 import org.nakhoda.node.proxy.ServiceProxy;
 import org.slf4j.Logger;
@@ -61,6 +59,7 @@ public final class NodeNetwork implements AutoCloseable {
 
     private final Settings settings;
     private final Informers informers;
+    private final NodeSummaries nodes = new NodeSummaries();
     private final ServiceProxy proxy;
     private final LoadBalancerAnnouncer announcer;
     private final ObjectWarnings nodeWarnings;
@@ -96,21 +95,19 @@ public final class NodeNetwork implements AutoCloseable {
                         executor)
                 .queue(() -> new WorkQueue<>(RETRY))
                 .build();
-        this.proxy = new ServiceProxy(settings, informers, events, executor);
+        this.proxy = new ServiceProxy(settings, informers, nodes, events, executor);
         this.dns = new ZonePublisher(
                 ZoneSource.of(settings.clusterDomain(), informers),
                 DnsFiles.of(new DataDirectoryLayout(settings.dataDir())).zone(),
                 new ObjectWarnings(events, "InvalidDNSRecords")::setAll);
-        this.announcer = new LoadBalancerAnnouncer(settings, informers);
-        informers.of(Node.class).onChange(change -> nodesChanged());
+        this.announcer = new LoadBalancerAnnouncer(settings, informers, nodes);
+        nodes.onChange(change -> nodesChanged());
+        informers.of(Node.class).onChange(nodes::update);
         informers.of(Service.class).onChange(change -> {
-            dns.changed();
             if (DnsListenAddresses.dependOn(change.latest())) {
                 nodesChanged();
             }
         });
-        informers.of(EndpointSlice.class).onChange(change -> dns.changed());
-        informers.of(Namespace.class).onChange(change -> dns.changed());
     }
 
     /** See {@link ServiceProxy#keepSavedRules}. */
@@ -149,22 +146,13 @@ public final class NodeNetwork implements AutoCloseable {
         if (!settings.ownNetwork()) {
             return Optional.of(new Plan(List.of(), addresses, uplink, new TreeMap<>()));
         }
-        List<IpRange> given = informers
-                .of(Node.class)
-                .get(new ObjectName("", settings.nodeName()))
-                .map(PodCidrs::of)
-                .orElse(List.of());
+        List<IpRange> given = nodes.get(settings.nodeName()).map(PodCidrs::of).orElse(List.of());
         if (given.isEmpty()) {
             return Optional.empty();
         }
         List<ObjectWarnings.Warning> rejected = new ArrayList<>();
         SortedMap<IpPrefix, PeerRoute> peers = PeerRoute.toAll(
-                informers.of(Node.class).all(),
-                settings.nodeName(),
-                given,
-                settings.clusterCidrs(),
-                uplink,
-                rejected::add);
+                nodes.all(), settings.nodeName(), given, settings.clusterCidrs(), uplink, rejected::add);
         nodeWarnings.setAll(rejected);
         return Optional.of(new Plan(
                 given,

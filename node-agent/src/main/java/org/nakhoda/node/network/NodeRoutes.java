@@ -24,6 +24,7 @@ final class NodeRoutes {
     /** What the outer headers of IP, UDP and VXLAN take, and what an inner one of Ethernet would. */
     static final int VXLAN_OVERHEAD = 50;
 
+    private static final int BATCH = 500;
     private static final Logger LOG = LoggerFactory.getLogger(NodeRoutes.class);
 
     private NodeRoutes() {}
@@ -45,7 +46,20 @@ final class NodeRoutes {
         for (IpRange range : own) {
             present.putAll(PeerRoute.read(ip(ofOurs("show", range))));
         }
-        changes(present, wanted, own).forEach(NodeRoutes::attempt);
+        List<String> commands = changes(present, wanted, own);
+        for (int from = 0; from < commands.size(); from += BATCH) {
+            attemptAll(commands.subList(from, Math.min(commands.size(), from + BATCH)));
+        }
+    }
+
+    /** Runs the commands in one process, which continues after one that fails. */
+    private static void attemptAll(List<String> commands) {
+        commands.forEach(command -> LOG.info("Updating the routes to other nodes' pods: {}", command));
+        try {
+            HostCommand.runWithInput(String.join("\n", commands) + "\n", "ip", "-force", "-batch", "-");
+        } catch (IOException e) {
+            LOG.warn("Failed to update some of these routes to other nodes' pods: {}", e.getMessage());
+        }
     }
 
     private static String ofOurs(String action, IpRange ofFamily) {

@@ -15,13 +15,16 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import org.nakhoda.client.informer.Lister;
 import org.nakhoda.client.meta.Timestamps;
+import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.write.SafeReferenceLookup;
 import org.nakhoda.node.runtime.PodIdentity;
 
@@ -33,8 +36,10 @@ public final class ApiReferencedObjects implements ReferencedObjects {
     private static final Duration FRESH = Duration.ofSeconds(1);
     private static final Duration LONGEST_USE = Duration.ofHours(24);
 
+    private static final ObjectName API_SERVICE = new ObjectName("default", "kubernetes");
+
     private final KubernetesClient client;
-    private final Supplier<Collection<Service>> services;
+    private final Lister<Service> services;
     private final Supplier<Map<String, Quantity>> allocatable;
     private final InstantSource clock;
     private final Map<Key, CachedObject> answers = new ConcurrentHashMap<>();
@@ -49,10 +54,9 @@ public final class ApiReferencedObjects implements ReferencedObjects {
     /** @param renewAt from when another is asked for */
     public record Token(String text, Instant expires, Instant renewAt) {}
 
-    /** @param services what an informer holds now */
     public ApiReferencedObjects(
             KubernetesClient client,
-            Supplier<Collection<Service>> services,
+            Lister<Service> services,
             Supplier<Map<String, Quantity>> allocatable,
             InstantSource clock) {
         this.client = client;
@@ -118,8 +122,12 @@ public final class ApiReferencedObjects implements ReferencedObjects {
     }
 
     @Override
-    public Collection<Service> services() {
-        return services.get();
+    public Collection<Service> services(String namespace) {
+        List<Service> visible = new ArrayList<>(services.inNamespace(namespace));
+        if (!namespace.equals(API_SERVICE.namespace())) {
+            services.get(API_SERVICE).ifPresent(visible::add);
+        }
+        return visible;
     }
 
     @Override

@@ -24,8 +24,8 @@ public interface ReferencedObjects {
 
     Optional<PersistentVolume> volume(String name);
 
-    /** All services of the cluster. */
-    Collection<Service> services();
+    /** The Services that pods of a namespace get variables for: the namespace's own and the API server's. */
+    Collection<Service> services(String namespace);
 
     /** What this node can give to pods. */
     Map<String, Quantity> allocatable();

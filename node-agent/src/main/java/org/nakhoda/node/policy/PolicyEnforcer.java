@@ -147,7 +147,7 @@ public final class PolicyEnforcer implements NetworkPolicyGate, AutoCloseable {
             runner.add(RULES);
         }
         boolean known = policies.synced().toCompletableFuture().isDone();
-        return local.isCovered(own.get().uid()) || (known ? policies.all().isEmpty() : PodSpecs.isStatic(pod));
+        return local.isCovered(own.get().uid()) || (known ? policies.size() == 0 : PodSpecs.isStatic(pod));
     }
 
     @Override

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -12,7 +13,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.nakhoda.api.net.IpAddress;
 import org.slf4j.Logger;
@@ -29,7 +29,7 @@ final class NodePinger implements AutoCloseable {
         return thread;
     };
 
-    private final Supplier<Map<String, IpAddress>> nodes;
+    private final SortedMap<String, IpAddress> nodes;
     private final UnreachableNodes silent;
     private final Consumer<Set<String>> changed;
     private final ExecutorService asking = Executors.newFixedThreadPool(ASKED_AT_A_TIME, DAEMONS);
@@ -39,10 +39,10 @@ final class NodePinger implements AutoCloseable {
     private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor(DAEMONS);
 
     /**
-     * @param nodes the addresses of the others by their names
+     * @param nodes the addresses of the others by their names; a concurrent map that the caller keeps up to date
      * @param changed is told who has fallen silent, or speaks again
      */
-    NodePinger(Supplier<Map<String, IpAddress>> nodes, UnreachableNodes silent, Consumer<Set<String>> changed) {
+    NodePinger(SortedMap<String, IpAddress> nodes, UnreachableNodes silent, Consumer<Set<String>> changed) {
         this.nodes = nodes;
         this.silent = silent;
         this.changed = changed;
@@ -56,9 +56,7 @@ final class NodePinger implements AutoCloseable {
 
     private void ask() {
         try {
-            Map<String, IpAddress> addresses = nodes.get();
-            List<String> names = addresses.keySet().stream().sorted().toList();
-            Set<String> others = silent.ask(names, asked -> answering(asked, addresses));
+            Set<String> others = silent.ask(List.copyOf(nodes.keySet()), this::answering);
             if (!others.isEmpty()) {
                 others.forEach(name -> LOG.info(
                         silent.has(name)
@@ -73,20 +71,20 @@ final class NodePinger implements AutoCloseable {
         }
     }
 
-    private Set<String> answering(Set<String> asked, Map<String, IpAddress> addresses) {
+    private Set<String> answering(Set<String> asked) {
         Map<String, CompletableFuture<Boolean>> answers = asked.stream()
                 .collect(Collectors.toMap(
-                        name -> name,
-                        name -> CompletableFuture.supplyAsync(() -> answers(addresses.get(name)), asking)));
+                        name -> name, name -> CompletableFuture.supplyAsync(() -> answers(nodes.get(name)), asking)));
         return answers.entrySet().stream()
                 .filter(response -> response.getValue().join())
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
     }
 
+    /** @param address null if the node has just been deleted */
     private static boolean answers(IpAddress address) {
         try {
-            return address.toInetAddress().isReachable(LONGEST_RESPONSE_MILLIS);
+            return address != null && address.toInetAddress().isReachable(LONGEST_RESPONSE_MILLIS);
         } catch (IOException e) {
             return false;
         }

@@ -1,6 +1,7 @@
 package org.nakhoda.node.proxy;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeAddress;
@@ -18,7 +19,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -43,6 +46,7 @@ import org.nakhoda.node.event.ObjectWarnings;
 import org.nakhoda.node.firewall.NftCommand;
 import org.nakhoda.node.firewall.NftTableFingerprint;
 import org.nakhoda.node.firewall.SavedNftTable;
+import org.nakhoda.node.peers.NodeSummaries;
 import org.nakhoda.node.volume.PodDirectoryLayout;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -59,10 +63,10 @@ public final class ServiceProxy implements AutoCloseable {
     private static final int MAX_PROBLEMS = 5;
     private static final String BY_SERVICE = "service";
     private static final String BY_NODE = "node";
-    private static final String ZONE = "topology.kubernetes.io/zone";
 
     private final Settings settings;
-    private final Informer<Node> nodes;
+    private final NodeSummaries nodes;
+    private final Informer<Node> wholeNodes;
     private final Informer<Service> services;
     private final Informer<EndpointSlice> slices;
     private final Informer<Pod> pods;
@@ -73,6 +77,10 @@ public final class ServiceProxy implements AutoCloseable {
     private final NodePinger calls;
     private final ObjectWarnings serviceWarnings;
     private final ObjectWarnings podWarnings;
+    private final ServiceReservations reservations = new ServiceReservations();
+    /** The addresses at which the other nodes are pinged, by name. */
+    private final SortedMap<String, IpAddress> otherNodes = new ConcurrentSkipListMap<>();
+
     private final AtomicBoolean reservedChanged = new AtomicBoolean(true);
     private final HealthCheckNodePorts health = new HealthCheckNodePorts(() -> !behind());
 
@@ -103,14 +111,16 @@ public final class ServiceProxy implements AutoCloseable {
     }
 
     /** @param informers not started yet */
-    public ServiceProxy(Settings settings, Informers informers, EventRecorder events, Executor executor) {
+    public ServiceProxy(
+            Settings settings, Informers informers, NodeSummaries nodes, EventRecorder events, Executor executor) {
         this.serviceWarnings = new ObjectWarnings(events, "InvalidServiceRules");
         this.podWarnings = new ObjectWarnings(events, "InvalidHostPort");
         this.settings = settings;
         this.runner = ControllerRunner.<String>named("service-proxy", node -> turn(), executor)
                 .queue(() -> new WorkQueue<>(RETRY))
                 .build();
-        this.nodes = informers.of(Node.class);
+        this.nodes = nodes;
+        this.wholeNodes = informers.of(Node.class);
         this.services = informers.of(Service.class);
         this.slices = informers.of(EndpointSlice.class);
         this.pods = informers.selected(Pod.class, Map.of("spec.nodeName", settings.nodeName()));
@@ -134,7 +144,7 @@ public final class ServiceProxy implements AutoCloseable {
                 slice -> ServicePortTable.serviceOf(slice).map(List::of).orElse(List.of()));
         slices.index(BY_NODE, ServiceProxy::nodesOf);
         this.calls = new NodePinger(
-                this::otherNodes,
+                otherNodes,
                 silent,
                 changed -> note(seen -> {
                     seen.nodes().addAll(changed);
@@ -145,12 +155,17 @@ public final class ServiceProxy implements AutoCloseable {
                             .forEach(seen.services()::add);
                 }));
         services.onChange(change -> {
-            if (!nodePorts(change.before()).equals(nodePorts(change.after()))) {
+            if (reservations.update(name(change), change.after())) {
                 reservedChanged.set(true);
             }
             note(seen -> seen.services().add(name(change)));
         });
-        pods.onChange(change -> note(seen -> seen.pods().add(name(change))));
+        pods.onChange(change -> {
+            if (!hostPorts(change.before()).equals(hostPorts(change.after()))) {
+                reservedChanged.set(true);
+            }
+            note(seen -> seen.pods().add(name(change)));
+        });
         slices.onChange(change -> note(seen -> {
             change.before()
                     .flatMap(ServicePortTable::serviceOf)
@@ -162,6 +177,13 @@ public final class ServiceProxy implements AutoCloseable {
                     .ifPresent(seen.services()::add);
         }));
         nodes.onChange(change -> {
+            if (!name(change).name().equals(settings.nodeName())) {
+                change.after()
+                        .flatMap(ServiceProxy::pingAddress)
+                        .ifPresentOrElse(
+                                address -> otherNodes.put(name(change).name(), address),
+                                () -> otherNodes.remove(name(change).name()));
+            }
             boolean moved = !change.before()
                     .map(ReservedAddresses::addresses)
                     .equals(change.after().map(ReservedAddresses::addresses));
@@ -183,8 +205,8 @@ public final class ServiceProxy implements AutoCloseable {
         return new ObjectName(key.substring(0, slash), key.substring(slash + 1));
     }
 
-    private static Set<ReservedAddresses.Port> nodePorts(Optional<Service> service) {
-        return service.map(ReservedAddresses::nodePorts).orElse(Set.of());
+    private static List<ContainerPort> hostPorts(Optional<Pod> pod) {
+        return pod.map(HostPorts::requested).orElse(List.of());
     }
 
     private static List<String> nodesOf(EndpointSlice slice) {
@@ -195,21 +217,14 @@ public final class ServiceProxy implements AutoCloseable {
                 .toList();
     }
 
-    private Map<String, IpAddress> otherNodes() {
-        Map<String, IpAddress> addresses = new HashMap<>();
-        for (Node node : nodes.all()) {
-            String name = node.getMetadata().getName();
-            if (node.getStatus() != null && !name.equals(settings.nodeName())) {
-                node.getStatus().getAddresses().stream()
-                        .filter(address -> "InternalIP".equals(address.getType()))
-                        .map(NodeAddress::getAddress)
-                        .flatMap(address -> IpAddress.tryParse(address).stream())
-                        .filter(IpAddress::isGlobalUnicast)
-                        .findFirst()
-                        .ifPresent(address -> addresses.put(name, address));
-            }
-        }
-        return addresses;
+    private static Optional<IpAddress> pingAddress(Node node) {
+        return Stream.ofNullable(node.getStatus())
+                .flatMap(status -> status.getAddresses().stream())
+                .filter(address -> "InternalIP".equals(address.getType()))
+                .map(NodeAddress::getAddress)
+                .flatMap(address -> IpAddress.tryParse(address).stream())
+                .filter(IpAddress::isGlobalUnicast)
+                .findFirst();
     }
 
     /** Keeps the previous agent's rules in place until {@link #start}. Needs no master. */
@@ -231,7 +246,9 @@ public final class ServiceProxy implements AutoCloseable {
     private void openNodeHealth() {
         try {
             ProxyHealthz opened = new ProxyHealthz(
-                    ProxyHealthz.PORT, () -> !behind(), () -> nodes.get(ObjectName.clusterScoped(settings.nodeName())));
+                    ProxyHealthz.PORT,
+                    () -> !behind(),
+                    () -> wholeNodes.get(ObjectName.clusterScoped(settings.nodeName())));
             synchronized (lock) {
                 nodeHealth = Optional.of(opened);
             }
@@ -289,36 +306,28 @@ public final class ServiceProxy implements AutoCloseable {
 
     /** When what is reserved changes, the load balancers have to be read again. */
     private void updateReserved(PendingChanges changes) {
-        if (reservedChanged.getAndSet(false)
-                || !changes.pods().isEmpty()
-                || changes.services().contains(name(API_SERVICE))) {
-            Set<ReservedAddresses.Port> nodePorts = services.all().stream()
-                    .flatMap(service -> ReservedAddresses.nodePorts(service).stream())
-                    .collect(Collectors.toSet());
+        if (reservedChanged.getAndSet(false) || changes.services().contains(name(API_SERVICE))) {
             ReservedAddresses now = ReservedAddresses.of(
-                    settings, nodes.all(), pods.all(), slices.indexed(BY_SERVICE, API_SERVICE), nodePorts);
+                    settings,
+                    nodes.all(),
+                    pods.all(),
+                    slices.indexed(BY_SERVICE, API_SERVICE),
+                    reservations.nodePorts());
             if (!now.equals(reserved)) {
                 reserved = now;
-                services.all().stream()
-                        .filter(service -> service.getStatus() != null
-                                && service.getStatus().getLoadBalancer() != null
-                                && !service.getStatus()
-                                        .getLoadBalancer()
-                                        .getIngress()
-                                        .isEmpty())
-                        .forEach(service -> changes.services().add(ObjectName.of(service)));
+                changes.services().addAll(reservations.loadBalancers());
             }
         }
     }
 
     private void update(PendingChanges changes) throws IOException {
-        String zone = nodes.get(ObjectName.clusterScoped(settings.nodeName()))
+        String zone = nodes.get(settings.nodeName())
                 .map(node -> node.getMetadata().getLabels())
-                .map(labels -> labels.get(ZONE))
+                .map(labels -> labels.get(NodeSummaries.ZONE))
                 .orElse("");
         for (IpFamilyProxier family : families) {
             if (family.at(site(family.family(), zone))) {
-                services.all().forEach(service -> changes.services().add(ObjectName.of(service)));
+                services.stream().forEach(service -> changes.services().add(ObjectName.of(service)));
                 pods.all().forEach(pod -> changes.pods().add(ObjectName.of(pod)));
             }
         }

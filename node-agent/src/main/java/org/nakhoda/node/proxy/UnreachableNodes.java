@@ -45,7 +45,7 @@ final class UnreachableNodes {
         Set<String> heard = answering.apply(asked);
         synchronized (lock) {
             Set<String> before = silentLocked();
-            misses.keySet().retainAll(nodes);
+            misses.keySet().retainAll(new HashSet<>(nodes));
             for (String node : asked) {
                 if (heard.contains(node)) {
                     misses.put(node, 0);

@@ -18,7 +18,7 @@ import org.xbill.DNS.Type;
 /** The expected answers are those of CoreDNS 1.14 with kubeadm's Corefile. */
 class ClusterZoneResolverTest {
     private static final KubernetesSerialization YAML = new KubernetesSerialization();
-    static final List<ServiceEntry> ENTRIES = new ZoneBuilder(
+    static final List<ServiceEntry> ENTRIES = FixedZoneSource.content(
                     List.of(
                             service("kube-system", "kube-dns", "clusterIP: 10.96.0.10"),
                             service(

@@ -15,12 +15,14 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.api.net.IpAddress;
+import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.config.settings.DnsSettings;
 import org.nakhoda.config.settings.FreePorts;
 import org.nakhoda.host.datadir.DnsFiles;
@@ -41,6 +43,7 @@ class DnsProcessTest {
     private volatile String clusterIp = "10.96.0.50";
     private final Semaphore written = new Semaphore(0);
     private DnsFiles files;
+    private ZoneSource source;
 
     @BeforeEach
     void files(@TempDir Path directory) throws IOException {
@@ -60,7 +63,7 @@ class DnsProcessTest {
                 assertThat(lookUp()).isEqualTo("10.96.0.50");
 
                 clusterIp = "10.96.0.51";
-                agent.changed();
+                updateService();
                 written.acquire(2);
                 process.refresh();
                 assertThat(lookUp()).isEqualTo("10.96.0.51");
@@ -69,7 +72,7 @@ class DnsProcessTest {
         clusterIp = "10.96.0.99";
         try (ZonePublisher withoutApi = agent();
                 DnsProcess restarted = process(SELF)) {
-            withoutApi.changed();
+            updateService();
             restarted.refresh();
             assertThat(lookUp()).isEqualTo("10.96.0.51");
         }
@@ -151,10 +154,13 @@ class DnsProcessTest {
     }
 
     private ZonePublisher agent() {
-        return new ZonePublisher(
-                new ZoneSource("cluster.local", () -> List.of(web()), List::of, List::of),
-                files.zone(),
-                warnings -> written.release());
+        source = FixedZoneSource.of("cluster.local", List.of(web()), List.of());
+        return new ZonePublisher(source, files.zone(), warnings -> written.release());
+    }
+
+    private void updateService() {
+        Optional<Service> web = Optional.of(web());
+        source.setService(new ObjectName("shop", "web"), web, () -> web);
     }
 
     private Service web() {

@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -80,16 +79,13 @@ abstract class DnsServerTestBase {
         slice.editMetadata().addToLabels("kubernetes.io/service-name", "many").endMetadata();
         outside = listenAt(
                 outsidePort,
-                new AtomicReference<>(zoneOf(new ZoneSource(
-                        "example.org",
-                        () -> List.of(many, service("one", "192.0.2.77")),
-                        () -> List.of(slice.build()),
-                        () -> Set.of("shop")))));
+                new AtomicReference<>(zoneOf(FixedZoneSource.of(
+                        "example.org", List.of(many, service("one", "192.0.2.77")), List.of(slice.build()), "shop"))));
         return listenAt(clusterPort, zone, outsidePort);
     }
 
     void publish() {
-        zone.set(zoneOf(new ZoneSource("cluster.local", () -> services, () -> slices, () -> Set.of("shop"))));
+        zone.set(zoneOf(FixedZoneSource.of("cluster.local", services, slices, "shop")));
     }
 
     static Zone zoneOf(ZoneSource source) {

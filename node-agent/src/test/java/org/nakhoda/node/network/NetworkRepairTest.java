@@ -49,6 +49,9 @@ class NetworkRepairTest {
                 IpPrefix pods = IpPrefix.parse("10.244." + node + ".0/24");
                 peers.put(pods, new PeerRoute(pods, IpAddress.parse("192.0.2." + node), node == 2));
             }
+            // comes first and cannot be set, which must not keep the other routes from being set
+            IpPrefix unreachable = IpPrefix.parse("10.244.0.0/24");
+            peers.put(unreachable, new PeerRoute(unreachable, IpAddress.parse("198.51.100.1"), true));
             AtomicInteger setups = new AtomicInteger();
             NetworkRepair.Setup setup = () -> {
                 setups.incrementAndGet();
@@ -59,6 +62,7 @@ class NetworkRepairTest {
             NetworkRepair repair = new NetworkRepair();
             repair.run(OWN, setup);
             String intact = shell(STATE);
+            assertThat(intact).contains("10.244.2.0/24", "10.244.3.0/24");
 
             for (String damage : List.of(
                     "ip route flush proto 78",

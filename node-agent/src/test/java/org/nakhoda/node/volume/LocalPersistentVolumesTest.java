@@ -288,7 +288,7 @@ class LocalPersistentVolumesTest {
         }
 
         @Override
-        public Collection<Service> services() {
+        public Collection<Service> services(String namespace) {
             return List.of();
         }
 

@@ -20,6 +20,15 @@
       <groupId>org.nakhoda</groupId>
       <artifactId>nakhoda-client</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.nakhoda</groupId>
+      <artifactId>nakhoda-host</artifactId>
+    </dependency>
+    <!-- thousands of simulated nodes, each with its own connection, on a few threads -->
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-codec-http2</artifactId>
+    </dependency>
     <!-- measures single methods: warms them up, keeps the compiler from leaving them out -->
     <dependency>
       <groupId>org.openjdk.jmh</groupId>

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.nakhoda.bench.measure.Delays;
 
 /** Runs h2load (package nghttp2-client) and reads its report. */
 final class H2load {

@@ -26,6 +26,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
+import org.nakhoda.bench.measure.Delays;
 
 /**
  * Many watchers of one namespace, in which twenty objects change again and again: how long a change takes from the moment that its

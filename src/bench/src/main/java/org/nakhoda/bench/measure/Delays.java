@@ -1,21 +1,21 @@
-package org.nakhoda.bench;
+package org.nakhoda.bench.measure;
 
 import java.util.Arrays;
 import java.util.Locale;
 
-/** Durations, of which the shape counts: the median, the hundredth that takes longest, and the longest. */
-final class Delays {
+/** Collects durations, and reports their median, 99th percentile and maximum. */
+public final class Delays {
     private long[] nanos = new long[1024];
     private int count;
 
-    synchronized void add(long duration) {
+    public synchronized void add(long duration) {
         if (count == nanos.length) {
             nanos = Arrays.copyOf(nanos, count * 2);
         }
         nanos[count++] = duration;
     }
 
-    synchronized int count() {
+    public synchronized int count() {
         return count;
     }
 

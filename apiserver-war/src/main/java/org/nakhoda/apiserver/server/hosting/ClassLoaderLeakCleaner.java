@@ -10,6 +10,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.nakhoda.apiserver.server.ShutdownSequence;
+import org.nakhoda.apiserver.transport.netty.NettyFlightRecorderEvents;
 import org.nakhoda.client.connect.HttpClients;
 import org.nakhoda.client.queue.DelayScheduler;
 import org.nakhoda.db.StoreLibraryCleanup;
@@ -28,6 +29,7 @@ public final class ClassLoaderLeakCleaner {
                 cause.thenRunAsync(() -> {}, CompletableFuture.delayedExecutor(0, TimeUnit.SECONDS));
         cause.completeAsync(() -> null, ForkJoinPool.commonPool()::execute);
         done.join();
+        NettyFlightRecorderEvents.disable();
     }
 
     /** After all else. */

@@ -38,6 +38,7 @@ import org.nakhoda.db.store.CommitObserver;
 import org.nakhoda.db.store.CompactedException;
 import org.nakhoda.db.store.DatabaseRollback;
 import org.nakhoda.db.store.EncryptionKeyStatus;
+import org.nakhoda.db.store.FieldValue;
 import org.nakhoda.db.store.HistoryReader;
 import org.nakhoda.db.store.ListResult;
 import org.nakhoda.db.store.ObjectIndexer;
@@ -357,7 +358,13 @@ final class PostgresClusterStore implements ClusterStore, RoleSwitchableStore {
 
     @Override
     public WatchStream watch(GroupResource resource, String namespace, Revision after) throws CompactedException {
-        return feed.subscribe(resource, namespace, after);
+        return feed.subscribe(resource, namespace, Optional.empty(), after);
+    }
+
+    @Override
+    public WatchStream watch(GroupResource resource, String namespace, FieldValue wanted, Revision after)
+            throws CompactedException {
+        return feed.subscribe(resource, namespace, Optional.of(wanted), after);
     }
 
     @Override

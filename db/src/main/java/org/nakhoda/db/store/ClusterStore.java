@@ -49,6 +49,12 @@ public interface ClusterStore extends AutoCloseable {
      */
     WatchStream watch(GroupResource resource, String namespace, Revision after) throws CompactedException;
 
+    /** The same, but changes may be left out if the object has another value in this field both before and after them. */
+    default WatchStream watch(GroupResource resource, String namespace, FieldValue wanted, Revision after)
+            throws CompactedException {
+        return watch(resource, namespace, after);
+    }
+
     /**
      * Waits until readers here see everything that had been acknowledged anywhere before the call: what makes a read
      * linearizable. As good as free where it leads.

@@ -16,6 +16,7 @@ import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.db.memory.ClusterStateSnapshot;
 import org.nakhoda.db.store.CompactedException;
+import org.nakhoda.db.store.FieldValue;
 import org.nakhoda.db.store.StoreEvent;
 import org.nakhoda.db.store.WatchStream;
 import org.slf4j.Logger;
@@ -297,11 +298,13 @@ public final class WatchCache implements AutoCloseable {
     /**
      * @throws CompactedException if the history does not reach back to {@code after}
      */
-    public WatchStream subscribe(GroupResource resource, String namespace, Revision after) throws CompactedException {
+    public WatchStream subscribe(GroupResource resource, String namespace, Optional<FieldValue> wanted, Revision after)
+            throws CompactedException {
         if (compactedTo.isAfter(after)) {
             throw new CompactedException(after, compactedTo);
         }
-        WatchSubscription subscription = new WatchSubscription(this, resource, namespace, after, buffer, bufferBytes);
+        WatchSubscription subscription =
+                new WatchSubscription(this, resource, namespace, wanted, after, buffer, bufferBytes);
         synchronized (lock) {
             if (closed) {
                 subscription.end(WatchStream.State.CLOSED);

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.Revision;
+import org.nakhoda.db.store.FieldValue;
 import org.nakhoda.db.store.StoreEvent;
 import org.nakhoda.db.store.WatchStream;
 
@@ -26,6 +27,7 @@ final class WatchSubscription implements WatchStream {
     private final WatchCache feed;
     private final GroupResource resource;
     private final String namespace;
+    private final Optional<FieldValue> wanted;
     private final int capacity;
     private final long capacityBytes;
     private final Object lock = new Object();
@@ -74,12 +76,14 @@ final class WatchSubscription implements WatchStream {
             WatchCache feed,
             GroupResource resource,
             String namespace,
+            Optional<FieldValue> wanted,
             Revision after,
             int capacity,
             long capacityBytes) {
         this.feed = feed;
         this.resource = resource;
         this.namespace = namespace;
+        this.wanted = wanted;
         this.capacity = capacity;
         this.capacityBytes = capacityBytes;
         this.cursor = after;
@@ -92,6 +96,10 @@ final class WatchSubscription implements WatchStream {
 
     String namespace() {
         return namespace;
+    }
+
+    Optional<FieldValue> wanted() {
+        return wanted;
     }
 
     boolean wants(StoreEvent event) {

@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.nakhoda.api.catalogue.Conversion;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.selector.FieldSelector;
@@ -12,6 +14,7 @@ import org.nakhoda.api.selector.LabelSelector;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.representation.StoredToServedConverter;
+import org.nakhoda.db.store.FieldValue;
 import org.nakhoda.db.store.StoredObject;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -24,6 +27,7 @@ import tools.jackson.databind.node.ObjectNode;
 public record RequestSelectors(LabelSelector labels, FieldSelector fields, ResourceType type) {
     private static final String NAME = "metadata.name";
     private static final String NAMESPACE = "metadata.namespace";
+    private static final String NODE_NAME = "spec.nodeName";
 
     public static final RequestSelectors ALL =
             new RequestSelectors(LabelSelector.everything(), FieldSelector.everything(), null);
@@ -85,6 +89,13 @@ public record RequestSelectors(LabelSelector labels, FieldSelector fields, Resou
                             : "\"" + field
                                     + "\" is not a known field selector: only \"metadata.name\", \"metadata.namespace\"");
         }
+    }
+
+    /** A value that every selected object has, by which the store can spare a watcher the changes of other objects. */
+    Optional<FieldValue> indexedValue() {
+        return Stream.concat(Stream.of(NAME), type == null ? Stream.of(NODE_NAME) : Stream.empty())
+                .flatMap(field -> fields.required(field).map(value -> new FieldValue(field, value)).stream())
+                .findFirst();
     }
 
     public boolean everything() {

@@ -2,6 +2,7 @@ package org.nakhoda.apiserver.registry.watch;
 
 import java.io.ByteArrayOutputStream;
 import java.util.Arrays;
+import java.util.Optional;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.Revision;
@@ -9,6 +10,7 @@ import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.request.representation.StoredToServedConverter;
 import org.nakhoda.apiserver.request.representation.WatchEventType;
 import org.nakhoda.apiserver.request.representation.WatchEventWriter;
+import org.nakhoda.db.store.FieldValue;
 import org.nakhoda.db.store.StoreEvent;
 import org.nakhoda.db.store.StoredObject;
 import tools.jackson.databind.node.ObjectNode;
@@ -28,6 +30,11 @@ final class WatchEventEncoder {
         this.type = type;
         this.writer = writer;
         this.selection = selection;
+    }
+
+    /** Empty for a kind with a conversion: its watch must also end, at any object's change, when the kind is declared anew. */
+    Optional<FieldValue> indexedValue() {
+        return type.conversion() == null ? selection.indexedValue() : Optional.empty();
     }
 
     void initial(StoredObject object, ByteArrayOutputStream out) {

@@ -22,6 +22,7 @@ import org.nakhoda.apiserver.request.representation.StoredToServedConverter;
 import org.nakhoda.apiserver.request.representation.WatchEventWriter;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.CompactedException;
+import org.nakhoda.db.store.FieldValue;
 import org.nakhoda.db.store.ListResult;
 import org.nakhoda.db.store.StoredObject;
 import org.nakhoda.db.store.WatchStream;
@@ -96,16 +97,25 @@ public final class WatchHandler {
                             type,
                             listing.objects().stream().map(StoredObject::json).toList());
                 }
-                WatchStream stream = store.watch(resource, target.namespace(), listing.revision());
+                WatchStream stream = subscribe(resource, target.namespace(), frames, listing.revision());
                 boolean mark = initial == InitialEvents.OBJECTS_AND_MARK;
                 return WatchResponseStream.after(listing, mark, stream, frames, bookmarks, timeout, timer);
             }
             Revision from = asked.filter(r -> r.value() != 0).orElse(now);
-            WatchStream stream = store.watch(resource, target.namespace(), from);
+            WatchStream stream = subscribe(resource, target.namespace(), frames, from);
             return WatchResponseStream.changes(stream, frames, bookmarks, timeout, timer);
         } catch (CompactedException e) {
             return WatchResponseStream.failed(frames, ApiException.of(Reason.EXPIRED, e.getMessage()));
         }
+    }
+
+    /** A watch in one namespace is not indexed, so that any change there can end it once the namespace was recreated. */
+    private WatchStream subscribe(GroupResource resource, String namespace, WatchEventEncoder frames, Revision after)
+            throws CompactedException {
+        Optional<FieldValue> wanted = namespace.isEmpty() ? frames.indexedValue() : Optional.empty();
+        return wanted.isPresent()
+                ? store.watch(resource, namespace, wanted.get(), after)
+                : store.watch(resource, namespace, after);
     }
 
     private static InitialEvents initialEvents(ApiRequest request, Optional<Revision> asked) {

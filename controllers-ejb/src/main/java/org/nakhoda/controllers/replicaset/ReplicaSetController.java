@@ -147,7 +147,8 @@ public final class ReplicaSetController<T extends HasMetadata> implements Reconc
     }
 
     private void resize(ObjectName key, ReplicaSet set, List<Pod> active) {
-        ReplicaPlan plan = ReplicaPlan.of(wanted(set), active, siblings(set), clock.instant());
+        List<Pod> siblings = active.size() > wanted(set) ? siblings(set) : List.of();
+        ReplicaPlan plan = ReplicaPlan.of(wanted(set), active, siblings, clock.instant());
         if (plan.create() > 0) {
             writes.create(
                     key,

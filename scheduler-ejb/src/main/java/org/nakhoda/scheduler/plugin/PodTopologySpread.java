@@ -152,6 +152,10 @@ public final class PodTopologySpread implements FilterPlugin, ScorePlugin {
             List<NodeInfo> feasible,
             Snapshot snapshot,
             double[] crowding) {
+        if (feasible.stream().noneMatch(node -> node.labels().containsKey(spread.key()))) {
+            // no score depends on the counts, as in a cluster without zones
+            return;
+        }
         boolean byNode = spread.key().equals(NodeAttributes.HOSTNAME);
         TopologyDomainCounts pods = TopologyDomainCounts.of(byNode ? List.of() : snapshot.nodes(), (node, sums) -> {
             int count = spread.count(node);

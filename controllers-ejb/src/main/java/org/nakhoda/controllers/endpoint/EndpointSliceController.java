@@ -35,12 +35,12 @@ public final class EndpointSliceController implements Reconciler<ObjectName> {
     static final String HEADLESS = "service.kubernetes.io/headless";
 
     private final Lister<Service> services;
-    private final Lister<Pod> pods;
+    private final Informer<Pod> pods;
     private final Lister<Node> nodes;
     private final EndpointSliceWriter writer;
 
     private EndpointSliceController(
-            Lister<Service> services, Lister<Pod> pods, Lister<Node> nodes, EndpointSliceWriter writer) {
+            Lister<Service> services, Informer<Pod> pods, Lister<Node> nodes, EndpointSliceWriter writer) {
         this.services = services;
         this.pods = pods;
         this.nodes = nodes;

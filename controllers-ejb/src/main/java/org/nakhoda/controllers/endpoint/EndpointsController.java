@@ -42,12 +42,12 @@ public final class EndpointsController implements Reconciler<ObjectName> {
     private static final String MANAGER = "endpoint-controller";
 
     private final Lister<Service> services;
-    private final Lister<Pod> pods;
+    private final Informer<Pod> pods;
     private final Lister<Endpoints> endpoints;
     private final KubernetesClient client;
 
     private EndpointsController(
-            Lister<Service> services, Lister<Pod> pods, Lister<Endpoints> endpoints, KubernetesClient client) {
+            Lister<Service> services, Informer<Pod> pods, Lister<Endpoints> endpoints, KubernetesClient client) {
         this.services = services;
         this.pods = pods;
         this.endpoints = endpoints;

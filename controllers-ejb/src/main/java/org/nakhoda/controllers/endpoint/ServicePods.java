@@ -9,12 +9,14 @@ import io.fabric8.kubernetes.api.model.ServicePort;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.nakhoda.api.selector.LabelSelector;
 import org.nakhoda.api.validation.AddressValidation;
-import org.nakhoda.client.informer.Lister;
+import org.nakhoda.client.informer.Informer;
+import org.nakhoda.client.informer.Informers;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.controllers.pod.PodStatusAccessors;
 
@@ -38,26 +40,24 @@ final class ServicePods {
         return Boolean.TRUE.equals(service.getSpec().getPublishNotReadyAddresses());
     }
 
-    static List<Pod> selected(Service service, Lister<Pod> pods) {
+    static List<Pod> selected(Service service, Informer<Pod> pods) {
         LabelSelector selector = LabelSelector.ofLabels(service.getSpec().getSelector());
-        return pods.inNamespace(service.getMetadata().getNamespace()).stream()
-                .filter(pod -> selector.matches(labels(pod)))
+        return pods.matching(Informers.BY_LABELS, service.getMetadata().getNamespace(), selector::matches).stream()
                 .filter(pod -> !PodStatusAccessors.isFinished(pod))
                 .toList();
     }
 
-    private static Map<String, String> labels(Pod pod) {
-        Map<String, String> labels = pod.getMetadata().getLabels();
-        return labels == null ? Map.of() : labels;
-    }
-
     /** The Services that select a pod. */
-    static Stream<ObjectName> selecting(Pod pod, Lister<Service> services) {
-        Map<String, String> labels = labels(pod);
-        return services.inNamespace(pod.getMetadata().getNamespace()).stream()
+    static Stream<ObjectName> selecting(Pod pod, Informer<Service> services) {
+        Map<String, String> labels =
+                Objects.requireNonNullElse(pod.getMetadata().getLabels(), Map.of());
+        return services
+                .matching(
+                        Informers.BY_SELECTOR,
+                        pod.getMetadata().getNamespace(),
+                        selector -> !selector.isEmpty() && labels.entrySet().containsAll(selector.entrySet()))
+                .stream()
                 .filter(ServicePods::isSelecting)
-                .filter(service ->
-                        LabelSelector.ofLabels(service.getSpec().getSelector()).matches(labels))
                 .map(ObjectName::of);
     }
 

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.nakhoda.api.selector.LabelSelector;
+import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.informer.Informers;
 import org.nakhoda.client.informer.Lister;
 import org.nakhoda.client.meta.OwnerReferences;
@@ -18,7 +19,7 @@ import org.nakhoda.scheduler.snapshot.PodSelector;
 
 /** Selects the pods that a pod belongs with: those of all its services and of its controller. Everything if it has neither. */
 public final class DefaultSpreadSelector implements Function<PodInfo, LabelSelector> {
-    private final Lister<Service> services;
+    private final Informer<Service> services;
     private final Lister<ReplicationController> controllers;
     private final Lister<ReplicaSet> replicaSets;
     private final Lister<StatefulSet> statefulSets;
@@ -33,10 +34,12 @@ public final class DefaultSpreadSelector implements Function<PodInfo, LabelSelec
     @Override
     public LabelSelector apply(PodInfo pod) {
         Map<String, String> labels = new HashMap<>();
-        services.inNamespace(pod.namespace()).stream()
-                .map(service -> service.getSpec().getSelector())
-                .filter(selector -> pod.labels().entrySet().containsAll(selector.entrySet()))
-                .forEach(labels::putAll);
+        services.matching(
+                        Informers.BY_SELECTOR,
+                        pod.namespace(),
+                        selector ->
+                                !selector.isEmpty() && pod.labels().entrySet().containsAll(selector.entrySet()))
+                .forEach(service -> labels.putAll(service.getSpec().getSelector()));
         LabelSelector ofServices = LabelSelector.ofLabels(labels);
         return OwnerReferences.controllerOf(pod.wishes().pod())
                 .flatMap(owner -> selector(

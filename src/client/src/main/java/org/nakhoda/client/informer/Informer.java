@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.nakhoda.client.queue.ObjectName;
 import org.slf4j.Logger;
@@ -35,6 +36,7 @@ public final class Informer<T extends HasMetadata> implements Lister<T> {
     private final Function<byte[], T> reader;
     private final CompressedInformerCache<T> store;
     private final Map<String, CacheIndex<T>> indexes = new ConcurrentHashMap<>();
+    private final Map<String, LabelSetIndex<T>> labelIndexes = new ConcurrentHashMap<>();
     private final Reflector reflector;
     private final Executor executor;
     private final CompletableFuture<Void> synced = new CompletableFuture<>();
@@ -80,6 +82,30 @@ public final class Informer<T extends HasMetadata> implements Lister<T> {
      */
     public void index(String name, Function<T, List<String>> values) {
         indexes.put(name, new CacheIndex<>(values));
+    }
+
+    /**
+     * Sets up an index for {@link #matching}, before the informers start.
+     *
+     * @param labels a function of the object's state alone; may return null for none
+     */
+    void indexLabels(String name, Function<T, Map<String, String>> labels) {
+        labelIndexes.put(name, new LabelSetIndex<>(labels));
+    }
+
+    /**
+     * The objects of a namespace whose labels pass a test. Only these are decoded.
+     *
+     * @param index {@link Informers#BY_LABELS} or {@link Informers#BY_SELECTOR}
+     */
+    public List<T> matching(String index, String namespace, Predicate<Map<String, String>> test) {
+        LabelSetIndex<T> sets = labelIndexes.get(index);
+        return sets.names(namespace, test).stream()
+                .distinct()
+                .map(store::get)
+                // it may have changed since the index was asked
+                .filter(object -> object != null && test.test(sets.labelsOf(object)))
+                .toList();
     }
 
     void start() {
@@ -194,6 +220,7 @@ public final class Informer<T extends HasMetadata> implements Lister<T> {
             unreadable.remove(name);
             T before = store.put(name, object, json);
             indexes.values().forEach(index -> index.change(name, before, object));
+            labelIndexes.values().forEach(index -> index.change(name, before, object));
             if (before == null) {
                 pass(new InformerEvent<>(Optional.empty(), Optional.of(object)));
             } else if (!before.getMetadata()
@@ -248,6 +275,7 @@ public final class Informer<T extends HasMetadata> implements Lister<T> {
             T before = store.remove(name);
             if (before != null) {
                 indexes.values().forEach(index -> index.change(name, before, null));
+                labelIndexes.values().forEach(index -> index.change(name, before, null));
                 pass(new InformerEvent<>(Optional.of(last == null ? before : last), Optional.empty()));
             }
         }

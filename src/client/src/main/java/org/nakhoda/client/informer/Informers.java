@@ -3,6 +3,8 @@ package org.nakhoda.client.informer;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServiceSpec;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,6 +24,12 @@ import org.nakhoda.client.write.ObjectPath;
 public final class Informers implements AutoCloseable {
     /** On the informer of pods: by {@code spec.nodeName}, empty while a pod is not bound. */
     public static final String BY_NODE = "node";
+
+    /** On the informer of pods, for {@link Informer#matching}: by their labels. */
+    public static final String BY_LABELS = "labels";
+
+    /** On the informer of Services, for {@link Informer#matching}: by {@code spec.selector}. */
+    public static final String BY_SELECTOR = "selector";
 
     private record Selection(Class<?> kind, Map<String, String> fields) {}
 
@@ -84,7 +92,14 @@ public final class Informers implements AutoCloseable {
                 .collect(Collectors.joining(","));
         Informer<T> informer = new Informer<>(
                 kind, ClientSerialization.reader(kind), client, Reflector.Collection.whole(path, selector), executor);
+        if (kind == Service.class) {
+            informer.indexLabels(BY_SELECTOR, object -> {
+                ServiceSpec spec = ((Service) object).getSpec();
+                return spec == null ? null : spec.getSelector();
+            });
+        }
         if (kind == Pod.class) {
+            informer.indexLabels(BY_LABELS, pod -> pod.getMetadata().getLabels());
             informer.index(BY_NODE, pod -> {
                 String node = ((Pod) pod).getSpec().getNodeName();
                 return List.of(node == null ? "" : node);

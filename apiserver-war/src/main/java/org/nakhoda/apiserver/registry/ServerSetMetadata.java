@@ -159,6 +159,9 @@ final class ServerSetMetadata {
         if (revision == null || revision.equals(of(current).get("resourceVersion"))) {
             of(object).remove("resourceVersion");
         } else {
+            // before the caller validates: a change that is based on an older state is a conflict, however invalid it
+            // looks now
+            UpdateOperation.requireRevision(call, revision.asString(""), text(current, "resourceVersion"));
             of(object).set("resourceVersion", revision);
         }
         JsonTreeAccessors.carry(of(wanted), of(object), ManagedFieldsUpdater.FIELD);

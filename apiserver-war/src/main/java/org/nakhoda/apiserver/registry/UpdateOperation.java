@@ -138,11 +138,21 @@ final class UpdateOperation {
                     call.name(),
                     "Precondition failed: UID in precondition: " + uid + ", UID in object meta: " + current.uid());
         }
-        String revision = ServerSetMetadata.text(object, "resourceVersion");
+        return requireRevision(
+                call,
+                ServerSetMetadata.text(object, "resourceVersion"),
+                current.revision().toString());
+    }
+
+    /**
+     * @return whether the client has named a resourceVersion
+     * @throws ApiException CONFLICT if that is not the current one
+     */
+    static boolean requireRevision(RequestContext call, String revision, String current) {
         if (revision.isEmpty() || revision.equals("0")) {
             return false;
         }
-        if (!revision.equals(current.revision().toString())) {
+        if (!revision.equals(current)) {
             parse(revision);
             throw ApiException.conflict(call.resource(), call.name(), MODIFIED);
         }

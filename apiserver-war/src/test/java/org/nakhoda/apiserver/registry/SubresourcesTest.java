@@ -36,6 +36,7 @@ class SubresourcesTest {
                 .isNotEmpty();
         admin.merge(SIGNING + "/" + name + "/approval", "{status: {conditions: [{type: Denied, status: 'True'}]}}")
                 .expect(422);
+        admin.put(SIGNING + "/" + name + "/approval", made).refused(409, "Conflict");
         JsonNode kept = admin.merge(SIGNING + "/" + name + "/status", "{status: {conditions: []}}")
                 .expect(200);
         assertThat(kept.at("/status/conditions/0/type").asString()).isEqualTo("Approved");

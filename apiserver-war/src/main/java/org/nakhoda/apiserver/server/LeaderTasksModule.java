@@ -7,6 +7,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import org.nakhoda.apiserver.admission.policy.PolicyStatusUpdater;
 import org.nakhoda.apiserver.bootstrap.BootstrapTokenCleaner;
 import org.nakhoda.apiserver.bootstrap.DefaultObjectsInitializer;
+import org.nakhoda.apiserver.bootstrap.EventCleaner;
 import org.nakhoda.apiserver.bootstrap.KubernetesEndpointsReconciler;
 import org.nakhoda.apiserver.bootstrap.LoopbackClient;
 import org.nakhoda.apiserver.extension.customresource.CrdNameConflictController;
@@ -42,6 +43,7 @@ final class LeaderTasksModule implements AutoCloseable {
         KubernetesEndpointsReconciler endpoints =
                 new KubernetesEndpointsReconciler(store, self, context.settings(), executor, timer);
         BootstrapTokenCleaner expired = new BootstrapTokenCleaner(store, self, clock, executor, timer);
+        EventCleaner oldEvents = new EventCleaner(store, clock, executor, timer);
         MasterEventRecorder events = new MasterEventRecorder(store, self, clock, executor, timer);
         events.listen();
         this.tasks = new LeaderTasks(
@@ -56,6 +58,7 @@ final class LeaderTasksModule implements AutoCloseable {
                         LeaderTask.of("flow control", () -> routing.flowControl.keepObjects(self, clock, timer)),
                         LeaderTask.of("legacy token tracking", security.legacyTokens::begin),
                         LeaderTask.of("bootstrap token cleanup", expired::begin, expired::end),
+                        LeaderTask.of("event cleanup", oldEvents::begin, oldEvents::end),
                         LeaderTask.of("certificate inventory", security.inventory::begin, security.inventory::end),
                         LeaderTask.of(
                                 "console session cleanup",

@@ -51,7 +51,12 @@ public final class EventPartitions {
             create index if not exists TABLE_cuts on SCHEMA.TABLE (revision) where previous_revision = 0
             """.replace("SCHEMA", SCHEMA);
 
+    private static final int SPARSE_WIDTHS = 16;
+
     private final long width;
+
+    /** How many events {@link #prepareForEarlier} has placed in the first partition. */
+    private long earlierEvents;
 
     /** In order; known after {@link #read}. */
     private final List<Partition> partitions = new ArrayList<>();
@@ -188,19 +193,26 @@ public final class EventPartitions {
     /** Makes sure that revisions up to {@code next} and half a partition more have a place. */
     public void prepareFor(Connection connection, Revision next) throws SQLException {
         while (end() <= next.value() + width / 2) {
-            partitions.add(create(connection, Math.max(end(), next.value() - next.value() % width)));
+            long from = Math.max(end(), next.value() - next.value() % width);
+            partitions.add(create(connection, from, from + width));
         }
     }
 
     /** Makes sure that a revision has a place, of events that come with the newest first. */
     public void prepareForEarlier(Connection connection, Revision revision) throws SQLException {
         if (partitions.isEmpty() || revision.value() < partitions.get(0).from()) {
-            partitions.add(0, create(connection, revision.value() - revision.value() % width));
+            // Thinned heartbeats leave days of revisions with few events, which would need a thousand partitions.
+            boolean sparse = partitions.size() > 1 && earlierEvents < width / 10;
+            long wide = sparse ? SPARSE_WIDTHS * width : width;
+            long to = revision.value() - revision.value() % width + width;
+            partitions.add(0, create(connection, Math.max(0, to - wide), to));
+            earlierEvents = 0;
         }
+        earlierEvents++;
     }
 
-    private Partition create(Connection connection, long from) throws SQLException {
-        Partition partition = Partition.of(from, from + width);
+    private Partition create(Connection connection, long from, long to) throws SQLException {
+        Partition partition = Partition.of(from, to);
         try (Statement statement = connection.createStatement()) {
             statement.execute(partition.create());
         }

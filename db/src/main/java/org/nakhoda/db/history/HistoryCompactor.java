@@ -20,7 +20,8 @@ import org.slf4j.LoggerFactory;
  * Keeps the history within its age and its size. For the writer's thread, between two batches, but for {@link #usage}.
  *
  * <p>A partition is closed when it has a 32nd of the size, however few events that are. The newer half of the size is never
- * trimmed: watches resume from it, and a backup can be restored to any moment in it. The older half is shared fairly: the accounts
+ * trimmed: watches resume from it, and a backup can be restored to any moment in it. The older half loses its heartbeats ({@link HeartbeatThinning}), and
+ * is then shared fairly: the accounts
  * that hold most of it lose their oldest events first ({@link FairShareTrimPlan}).
  */
 public final class HistoryCompactor {
@@ -37,6 +38,7 @@ public final class HistoryCompactor {
     private final HistoryRetention retention;
     private final long partitionBytes;
     private final Map<Partition, FairShareTrimPlan.Contents> measured = new HashMap<>();
+    private final HeartbeatThinning heartbeats;
     private long writtenSinceRun;
 
     /** The size that the history had when the disk became nearly full, and does not outgrow until there is room. */
@@ -48,6 +50,7 @@ public final class HistoryCompactor {
         this.partitions = partitions;
         this.retention = retention;
         this.partitionBytes = Math.max(SMALLEST_PARTITION, Math.min(LARGEST_PARTITION, retention.bytes() / 32));
+        this.heartbeats = new HeartbeatThinning(partitionBytes);
     }
 
     /** @param bytes on disk at the last run */
@@ -122,6 +125,9 @@ public final class HistoryCompactor {
     private boolean step(
             Connection connection, long epoch, List<Partition> older, long excess, Consumer<Revision> compactTo)
             throws SQLException {
+        if (heartbeats.step(connection, epoch, partitions, older, compactTo)) {
+            return true;
+        }
         List<FairShareTrimPlan.Contents> contents = new ArrayList<>();
         for (Partition partition : older) {
             if (!measured.containsKey(partition)) {

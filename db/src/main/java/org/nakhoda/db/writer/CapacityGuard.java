@@ -34,6 +34,8 @@ public final class CapacityGuard {
     private final ObjectMemoryQuota quota;
     private volatile boolean diskLow;
     private volatile long objectBytes;
+    private final long objectLimit;
+    private boolean memoryLow;
     private final AtomicLong rejected = new AtomicLong();
 
     /**
@@ -43,6 +45,7 @@ public final class CapacityGuard {
     public CapacityGuard(Supplier<Optional<Path>> directory, long objectLimit) {
         this.directory = directory;
         this.quota = new ObjectMemoryQuota(objectLimit);
+        this.objectLimit = objectLimit;
     }
 
     /** @param rejected writes since this master began to lead */
@@ -56,12 +59,26 @@ public final class CapacityGuard {
 
     void recount(ClusterStateSnapshot state) {
         quota.recount(state);
-        objectBytes = quota.total();
+        checkMemory();
     }
 
     void committed(List<StoreEvent> events) {
         quota.committed(events);
+        checkMemory();
+    }
+
+    /** Warns once at three quarters of the limit, and again only after the use has fallen below two thirds. */
+    private void checkMemory() {
         objectBytes = quota.total();
+        if (!memoryLow && objectBytes > objectLimit / 4 * 3) {
+            memoryLow = true;
+            LOG.warn(
+                    "Objects use {} of the {} MiB that the heap has for them, so growth will soon be rejected. Delete objects, or raise master-heap",
+                    objectBytes >> 20,
+                    objectLimit >> 20);
+        } else if (objectBytes < objectLimit / 3 * 2) {
+            memoryLow = false;
+        }
     }
 
     /** Asks the file system. One that does not answer counts as having room. */

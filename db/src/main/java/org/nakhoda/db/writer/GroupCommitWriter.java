@@ -125,6 +125,7 @@ public final class GroupCommitWriter implements AutoCloseable {
         this.next = feed.state().revision().next();
         this.thread = new Thread(this::run, "store-writer");
         this.thread.setDaemon(true);
+        this.thread.setPriority(Thread.MAX_PRIORITY);
     }
 
     public void start() {

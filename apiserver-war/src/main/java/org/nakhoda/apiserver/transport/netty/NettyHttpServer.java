@@ -49,7 +49,8 @@ public final class NettyHttpServer implements AutoCloseable {
     private final SslContext tls;
     private final EventLoopGroup loops;
     private final ExecutorService threads;
-    private final ExecutorService handshakes = Executors.newFixedThreadPool(LOOPS, named("api-http-tls"));
+    private final ExecutorService handshakes =
+            Executors.newFixedThreadPool(LOOPS, named("api-http-tls", Thread.NORM_PRIORITY + 3));
     private final Semaphore requests;
     private final Map<EventExecutor, EventLoopContext> halls = new HashMap<>();
     private final Set<Channel> connections = ConcurrentHashMap.newKeySet();
@@ -59,14 +60,15 @@ public final class NettyHttpServer implements AutoCloseable {
     private NettyHttpServer(SslContext tls, HttpToApiAdapter api, TransportLimits limits) {
         this.limits = limits;
         this.tls = tls;
-        this.loops = new MultiThreadIoEventLoopGroup(LOOPS, named("api-http"), NioIoHandler.newFactory());
+        this.loops = new MultiThreadIoEventLoopGroup(
+                LOOPS, named("api-http", Thread.MAX_PRIORITY), NioIoHandler.newFactory());
         this.threads = new ThreadPoolExecutor(
                 0,
                 Integer.MAX_VALUE,
                 1,
                 TimeUnit.MINUTES,
                 new SynchronousQueue<>(),
-                named("api-http-worker"),
+                named("api-http-worker", Thread.NORM_PRIORITY),
                 new ThreadPoolExecutor.DiscardPolicy());
         this.requests = new Semaphore(limits.requests());
         Semaphore tunnels = new Semaphore(limits.tunnels());
@@ -109,8 +111,8 @@ public final class NettyHttpServer implements AutoCloseable {
         return new SlowClientMemoryBudget(room.bytes() / LOOPS, room.patience(), System::nanoTime);
     }
 
-    private static ThreadFactory named(String name) {
-        ThreadFactory netty = new DefaultThreadFactory(name, true);
+    private static ThreadFactory named(String name, int priority) {
+        ThreadFactory netty = new DefaultThreadFactory(name, true, priority);
         return task -> {
             Thread thread = netty.newThread(task);
             thread.setContextClassLoader(NettyHttpServer.class.getClassLoader());

@@ -14,7 +14,8 @@ import java.time.Duration;
  */
 public record TransportLimits(int connections, int requests, int tunnels, Room idle, Room arriving, Room unread) {
     public static final TransportLimits DEFAULT = new TransportLimits(
-            20_000,
+            // a node agent has about ten, and each keeps some 40 KB
+            (int) Math.max(20_000, Math.min(100_000, Runtime.getRuntime().maxMemory() >> 17)),
             100_000,
             2_000,
             new Room(128 << 20, Duration.ofMinutes(5)),

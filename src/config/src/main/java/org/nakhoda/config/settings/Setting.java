@@ -268,7 +268,7 @@ public enum Setting {
             "master-heap",
             "auto",
             Group.CONTROL_PLANE,
-            "Maximum Java heap of the master. auto is 1/22 of the memory, and at least 768m."),
+            "Maximum Java heap of the master. auto is half of the memory with control-plane-only, otherwise a quarter, and at least 768m."),
     MASTER_JAVA_OPTIONS(
             "master-java-options",
             "",

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.nakhoda.config.datadir.DataDirectoryLayout;
 import org.nakhoda.config.datadir.PrivateFiles;
 import org.nakhoda.config.settings.Settings;
@@ -15,9 +16,13 @@ import org.nakhoda.dist.payara.PayaraDomain;
 import org.nakhoda.dist.payara.UnpackedPayaraServer;
 import org.nakhoda.dist.runtime.Containerd;
 import org.nakhoda.host.datadir.DnsFiles;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Which processes a cluster has on this machine, and how each is started. */
 public final class ClusterProcessSpecs {
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterProcessSpecs.class);
+
     public static final String MASTER = "master";
     public static final String CONTAINERD = "containerd";
     public static final String NODE = "node";
@@ -46,13 +51,10 @@ public final class ClusterProcessSpecs {
     private List<ProcessSpec> all() throws IOException {
         List<ProcessSpec> all = new ArrayList<>();
         if (!settings.worker()) {
+            String heap = MasterHeapSize.of(settings.masterHeap(), settings.controlPlaneOnly());
             List<String> command = new ArrayList<>(HostNameWorkaround.remedy());
-            command.addAll(List.of(JavaRuntime.command(), ARGUMENT_FILE + writeMasterArguments()));
-            all.add(new ProcessSpec(
-                    MASTER,
-                    command,
-                    layout.log(MASTER),
-                    () -> PayaraDomain.prepare(layout.payara(), distribution.payara(), settings)));
+            command.addAll(List.of(JavaRuntime.command(), ARGUMENT_FILE + writeMasterArguments(heap)));
+            all.add(new ProcessSpec(MASTER, command, layout.log(MASTER), new MasterStart(heap)));
         }
         if (!settings.controlPlaneOnly()) {
             if (settings.criSocket().isEmpty()) {
@@ -67,6 +69,35 @@ public final class ClusterProcessSpecs {
                     ProcessSpec.IfRunning.START_SUCCESSOR));
         }
         return List.copyOf(all);
+    }
+
+    /** A master whose data does not fit its heap would fail at every start, so the next one gets more. */
+    private final class MasterStart implements ProcessSpec.BeforeStart {
+        private String heap;
+
+        MasterStart(String heap) {
+            this.heap = heap;
+        }
+
+        @Override
+        public void run() throws IOException {
+            PayaraDomain.prepare(layout.payara(), distribution.payara(), settings);
+        }
+
+        @Override
+        public void heapExhausted() throws IOException {
+            Optional<String> larger = MasterHeapSize.raised(heap);
+            if (larger.isEmpty()) {
+                LOG.error("The master ran out of its heap of {}, and this machine has no more. Add memory", heap);
+                return;
+            }
+            LOG.warn(
+                    "The master ran out of its heap of {}, restarting it with {}. Raise master-heap to keep that",
+                    heap,
+                    larger.get());
+            heap = larger.get();
+            writeMasterArguments(heap);
+        }
     }
 
     private ProcessSpec spec(String name, List<String> command) {
@@ -110,10 +141,10 @@ public final class ClusterProcessSpecs {
         return command;
     }
 
-    private Path writeMasterArguments() throws IOException {
+    private Path writeMasterArguments(String heap) throws IOException {
         Path file = layout.run().resolve("master.args");
         StringBuilder text = new StringBuilder();
-        for (String argument : masterArguments()) {
+        for (String argument : masterArguments(heap)) {
             text.append('"')
                     .append(argument.replace("\\", "\\\\").replace("\"", "\\\""))
                     .append("\"\n");
@@ -122,11 +153,12 @@ public final class ClusterProcessSpecs {
         return file;
     }
 
-    private List<String> masterArguments() throws IOException {
+    private List<String> masterArguments(String heap) throws IOException {
         UnpackedPayaraServer server = new UnpackedPayaraServer(distribution.payara());
         String password =
                 Files.readString(layout.pki().resolve("keystore.password")).strip();
-        List<String> arguments = new ArrayList<>(masterJvmOptions(MasterHeapSize.of(settings.masterHeap())));
+        List<String> arguments = new ArrayList<>(masterJvmOptions(heap));
+        arguments.addAll(JavaRuntime.compactHeaders());
         List<String> archive = JavaRuntime.classArchive(distribution.classArchive(MASTER));
         arguments.addAll(archive);
         arguments.addAll(JavaRuntime.thrifty());
@@ -146,6 +178,10 @@ public final class ClusterProcessSpecs {
                 "-Djavax.net.ssl.trustStorePassword=" + password,
                 "-D" + Settings.FILE_PROPERTY + "=" + layout.settingsFile()));
         arguments.addAll(serverOptions(distribution));
+        if (settings.masterJavaOptions().stream().anyMatch(option -> option.matches("-XX:\\+Use\\w+GC"))) {
+            // Java refuses to start with two collectors
+            arguments.remove("-XX:+UseG1GC");
+        }
         arguments.addAll(settings.masterJavaOptions());
         arguments.addAll(server.mainArguments(layout.payara(), distribution.apiServer()));
         return arguments;
@@ -164,13 +200,29 @@ public final class ClusterProcessSpecs {
     static List<String> masterJvmOptions(String heap) {
         return List.of(
                 "-Xmx" + heap,
-                "-XX:+UseParallelGC",
-                // one for each processor wait for each other wherever PostgreSQL and the containers want processors too
-                "-XX:ParallelGCThreads=" + Math.max(1, Runtime.getRuntime().availableProcessors() / 2),
-                // whenever 15 % of this are newly compiled the whole heap is collected, which takes most of a second
+                // a pause of 650 ms deposes a leader, and a full collection of a large cluster's heap takes seconds
+                "-XX:+UseG1GC",
+                "-XX:MaxGCPauseMillis=100",
+                // the heap follows the data instead of filling its limit, and shrinks when the master is idle
+                "-Xms64m",
+                "-XX:GCTimeRatio=1",
+                "-XX:+UnlockExperimentalVMOptions",
+                "-XX:G1ExpandByPercentOfAvailable=1",
+                "-XX:G1MaxNewSizePercent=25",
+                "-XX:MinHeapFreeRatio=40",
+                "-XX:MaxHeapFreeRatio=50",
+                "-XX:-G1UseAdaptiveIHOP",
+                "-XX:InitiatingHeapOccupancyPercent=70",
+                "-XX:G1PeriodicGCInterval=60000",
+                // a cluster's work runs through much code and data, and in a virtual machine each TLB miss costs twice
+                "-XX:+UseTransparentHugePages",
+                "-Xlog:pagesize=off",
+                // Under load, hundreds of workers would starve the few threads that all requests depend on. Needs root.
+                "-XX:ThreadPriorityPolicy=1",
+                "-XX:JavaPriority10_To_OSPriority=-10",
+                // whenever 15 % of this are newly compiled, the whole heap is marked
                 "-XX:ReservedCodeCacheSize=1g",
-                // the collector would give a third of the heap to what lives for a moment, at the cost of what stays
-                "-XX:MaxNewSize=" + MasterHeapSize.young(heap),
+
                 // figures that it keeps in a mapped file stop the whole process for as long as the disk takes to write
                 // that page
                 "-XX:+PerfDisableSharedMem",

@@ -45,6 +45,11 @@ public final class JavaRuntime {
         return Runtime.version().feature() >= 22 ? List.of("-XX:TrimNativeHeapInterval=30000") : List.of();
     }
 
+    /** Object headers of 8 bytes instead of 12, where this Java has them. A class archive is tied to the choice. */
+    static List<String> compactHeaders() {
+        return Runtime.version().feature() >= 25 ? List.of("-XX:+UseCompactObjectHeaders") : List.of();
+    }
+
     /** Flags for small processes that should start at once and stay small. */
     public static List<String> small(String heap) {
         return new ArrayList<>(List.of("-Xmx" + heap, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));

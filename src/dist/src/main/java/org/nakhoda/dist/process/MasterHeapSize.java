@@ -3,47 +3,52 @@ package org.nakhoda.dist.process;
 import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.Locale;
+import java.util.Optional;
 
-/** The default size of a master's heap. */
+/** The default limit of a master's heap. Only as much of it is in use as the cluster's data needs. */
 final class MasterHeapSize {
     private static final String AUTO = "auto";
     /** Enough for the application server and a small cluster. */
     private static final long LEAST_MEGABYTES = 768;
 
-    /** With it 24 GiB hold 100,000 pods of 3 KB in 1.5 GB, which is the heap and some 400 MB of code. */
-    private static final long SHARE = 22;
+    /** The rest is for PostgreSQL, the page cache and the JVM's own memory. */
+    private static final long SHARE_WITHOUT_PODS = 2;
 
-    private static final long YOUNG_SHARE = 6;
-    private static final long LEAST_YOUNG_MEGABYTES = 160;
+    private static final long SHARE_BESIDE_PODS = 4;
+
+    /** References take twice the room in a heap of 32 GiB or more. */
+    private static final long MOST_MEGABYTES = 30 << 10;
 
     private MasterHeapSize() {}
 
     /** @return as the JVM's {@code -Xmx} takes it */
-    static String of(String setting) {
-        OperatingSystemMXBean machine = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
-        return of(setting, machine.getTotalMemorySize());
+    static String of(String setting, boolean controlPlaneOnly) {
+        return of(setting, controlPlaneOnly, machineMemory());
     }
 
-    /** @param memory of the machine, or of the container that limits it, in bytes */
-    static String of(String setting, long memory) {
-        return setting.equals(AUTO) ? Math.max(LEAST_MEGABYTES, memory / SHARE >> 20) + "m" : setting;
+    private static long machineMemory() {
+        return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
+    }
+
+    static Optional<String> raised(String heap) {
+        return raised(heap, machineMemory());
     }
 
     /**
-     * The part of a heap for what lives for a moment: a sixth, and enough for some hundred requests at once.
+     * Twice the heap, up to three quarters of the memory; empty if it has that already.
      *
-     * @param heap as {@link #of} gives it, or as somebody set it: a number with or without a unit
+     * @param heap a number with the unit m or g
      */
-    static String young(String heap) {
-        String digits = heap.replaceAll("[^0-9]", "");
-        String unit = heap.substring(digits.length()).toLowerCase(Locale.ROOT);
-        long bytes = Long.parseLong(digits)
-                * switch (unit) {
-                    case "g" -> 1L << 30;
-                    case "m" -> 1L << 20;
-                    case "k" -> 1L << 10;
-                    default -> 1;
-                };
-        return Math.max(LEAST_YOUNG_MEGABYTES, bytes / YOUNG_SHARE >> 20) + "m";
+    static Optional<String> raised(String heap, long memory) {
+        long number = Long.parseLong(heap.substring(0, heap.length() - 1));
+        long megabytes = heap.toLowerCase(Locale.ROOT).endsWith("g") ? number << 10 : number;
+        long larger = Math.min(2 * megabytes, Math.min(MOST_MEGABYTES, (memory >> 20) / 4 * 3));
+        return larger > megabytes ? Optional.of(larger + "m") : Optional.empty();
+    }
+
+    /** @param memory of the machine, or of the container that limits it, in bytes */
+    static String of(String setting, boolean controlPlaneOnly, long memory) {
+        long share = (memory >> 20) / (controlPlaneOnly ? SHARE_WITHOUT_PODS : SHARE_BESIDE_PODS);
+        return setting.equals(AUTO) ? Math.max(LEAST_MEGABYTES, Math.min(MOST_MEGABYTES, share)) + "m" : setting;
     }
 }

@@ -31,5 +31,8 @@ public record ProcessSpec(String name, List<String> command, Path log, BeforeSta
         BeforeStart NOTHING = () -> {};
 
         void run() throws IOException;
+
+        /** Told that the process has ended because its Java heap was exhausted. */
+        default void heapExhausted() throws IOException {}
     }
 }

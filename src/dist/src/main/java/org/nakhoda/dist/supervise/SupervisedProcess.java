@@ -29,6 +29,9 @@ final class SupervisedProcess implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(SupervisedProcess.class);
     private static final Duration POLL = Duration.ofMillis(200);
 
+    /** The exit code of {@code -XX:+ExitOnOutOfMemoryError}. */
+    private static final int OUT_OF_MEMORY = 3;
+
     private final ProcessSpec spec;
     private final PidFile pidFile;
     private final ExitHistory ends;
@@ -93,6 +96,9 @@ final class SupervisedProcess implements Runnable {
                     spec.log());
             Instant end = Instant.now();
             note(new ExitHistory.Exit(end, Duration.between(begin, end), exitCode));
+            if (exitCode == OUT_OF_MEMORY) {
+                spec.beforeStart().heapExhausted();
+            }
         } catch (IOException e) {
             LOG.error("Failed to start {}: {}", spec.name(), e.getMessage(), e);
             sayInLog("failed to start " + spec.name() + ": " + e.getMessage());

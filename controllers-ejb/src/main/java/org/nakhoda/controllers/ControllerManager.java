@@ -221,7 +221,7 @@ public final class ControllerManager implements LeaderElectedComponent {
 
     @GuardedBy("lifecycleLock")
     private void prepareLocked() {
-        Informers shared = new Informers(clientFor(USER), executor);
+        Informers shared = new Informers(clientFor(USER), executor, controlPlane.sharedInformers());
         ControllerContext context = new ControllerContext(
                 shared, account -> clientFor(ACCOUNTS + account), executor, clock, observer, config);
         List<ControllerRunner<?>> all = new ArrayList<>();

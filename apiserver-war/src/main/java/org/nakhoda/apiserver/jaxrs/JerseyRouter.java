@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.glassfish.jersey.internal.MapPropertiesDelegate;
 import org.glassfish.jersey.server.ApplicationHandler;
 import org.glassfish.jersey.server.ContainerRequest;
@@ -18,7 +19,9 @@ import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.ApiRouter;
 import org.nakhoda.apiserver.request.ErrorResponses;
+import org.nakhoda.apiserver.request.FlowControl;
 import org.nakhoda.apiserver.request.ResourcePath;
+import org.nakhoda.apiserver.request.RoutingResult;
 import org.nakhoda.apiserver.request.UriDecoder;
 import org.nakhoda.apiserver.routing.FilterServices;
 import org.nakhoda.apiserver.routing.ResourceServices;
@@ -55,6 +58,25 @@ final class JerseyRouter implements ApiRouter {
     }
 
     @Override
+    public RoutingResult handleOrQueue(ApiRequest request) {
+        RequestState first = route(request, RequestState.Mode.QUEUEING);
+        return first.ticket()
+                .<RoutingResult>map(ticket -> new RoutingResult.Queued(ticket, () -> resume(request, first, ticket)))
+                .orElseGet(() -> new RoutingResult.Handled(first.response().orElseThrow()));
+    }
+
+    /** Routes the request again, so that its credentials are checked as they are after the wait. */
+    private ApiResponse resume(ApiRequest request, RequestState queued, FlowControl.Ticket ticket) {
+        try {
+            return route(request, RequestState.Mode.BLOCKING, state -> state.resume(queued))
+                    .response()
+                    .orElseThrow();
+        } finally {
+            ticket.cancel();
+        }
+    }
+
+    @Override
     public Optional<ResourcePath> match(List<String> path) {
         ApiRequest request =
                 new ApiRequest("GET", path, Map.of(), Map.of(), new byte[0], new Credentials(null, null), null);
@@ -62,6 +84,10 @@ final class JerseyRouter implements ApiRouter {
     }
 
     private RequestState route(ApiRequest request, RequestState.Mode mode) {
+        return route(request, mode, state -> {});
+    }
+
+    private RequestState route(ApiRequest request, RequestState.Mode mode, Consumer<RequestState> prepare) {
         ContainerRequest container = new ContainerRequest(
                 null,
                 CanonicalRoutingPath.uri(request.path()),
@@ -70,6 +96,7 @@ final class JerseyRouter implements ApiRouter {
                 new MapPropertiesDelegate(),
                 jersey.getConfiguration());
         RequestState state = RequestState.attach(container, request, mode);
+        prepare.accept(state);
         container.setWriter(new FailureWriter(state));
         try {
             jersey.handle(container);

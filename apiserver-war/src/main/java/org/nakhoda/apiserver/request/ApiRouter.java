@@ -18,6 +18,9 @@ public interface ApiRouter extends ApiHandler {
      */
     Optional<ApiResponse> handleAtOnce(ApiRequest request);
 
+    /** As {@link #handle}, but returns instead of blocking if the request has to wait for a seat. */
+    RoutingResult handleOrQueue(ApiRequest request);
+
     /** Matches a path against the resources' templates, and handles nothing. Empty if it is not about a resource. */
     Optional<ResourcePath> match(List<String> path);
 

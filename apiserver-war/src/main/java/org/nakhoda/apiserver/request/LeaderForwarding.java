@@ -15,6 +15,9 @@ public interface LeaderForwarding {
      */
     Optional<ApiResponse> instead(ApiRequest request, RequestInfo target);
 
+    /** Whether {@link #instead} would have to wait for an election. */
+    boolean awaitsLeader(RequestInfo target);
+
     /**
      * The store here has refused the request's write.
      *

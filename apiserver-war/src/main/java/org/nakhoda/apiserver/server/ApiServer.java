@@ -21,6 +21,7 @@ import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.ApiRouter;
 import org.nakhoda.apiserver.request.ResourcePath;
+import org.nakhoda.apiserver.request.RoutingResult;
 import org.nakhoda.apiserver.request.representation.CanonicalEncoder;
 import org.nakhoda.apiserver.routing.FilterServices;
 import org.nakhoda.apiserver.routing.JaxRsRuntime;
@@ -138,6 +139,11 @@ public final class ApiServer implements HttpRequestHandler, AutoCloseable {
     @Override
     public Optional<ApiResponse> handleAtOnce(ApiRequest request) {
         return router.handleAtOnce(request);
+    }
+
+    @Override
+    public RoutingResult handleOrQueue(ApiRequest request) {
+        return router.handleOrQueue(request);
     }
 
     @Override

@@ -17,6 +17,7 @@ import java.util.function.Supplier;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.ResourcePath;
+import org.nakhoda.apiserver.request.RoutingResult;
 import org.nakhoda.apiserver.routing.JaxRsRuntime;
 import org.nakhoda.apiserver.transport.http.HttpRequestHandler;
 import org.nakhoda.apiserver.transport.invm.InVmControlPlane;
@@ -50,6 +51,8 @@ public final class ApiServerLifecycle implements HttpRequestHandler {
 
     private final ExecutorService executor = Executors.newCachedThreadPool(new Named("master"));
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, new Named("timer"));
+    private final InVmControlPlane controlPlane =
+            new InVmControlPlane(this::handle, this::leading, this::serving, executor);
     private volatile Settings settings;
     private volatile Optional<DataSourcePostgres> pool;
     private volatile LazyJaxRsRuntime jaxRs;
@@ -165,6 +168,12 @@ public final class ApiServerLifecycle implements HttpRequestHandler {
     }
 
     @Override
+    public RoutingResult handleOrQueue(ApiRequest request) {
+        ApiServer current = server;
+        return current == null ? new RoutingResult.Handled(handle(request)) : current.handleOrQueue(request);
+    }
+
+    @Override
     public int segments(List<String> path) {
         ApiServer current = server;
         return current == null ? 0 : current.segments(path);
@@ -183,7 +192,7 @@ public final class ApiServerLifecycle implements HttpRequestHandler {
 
     /** How the scheduler and the controllers in this process reach the cluster. */
     public ClusterConnection controlPlane() {
-        return new InVmControlPlane(this::handle, this::leading, this::serving, executor);
+        return controlPlane;
     }
 
     private boolean leading() {
@@ -209,6 +218,7 @@ public final class ApiServerLifecycle implements HttpRequestHandler {
     /** Closes the server. Idempotent. */
     public void stop() {
         stopped = true;
+        controlPlane.close();
         ApiServer current = server;
         server = null;
         fault = StartupFailure.STOPPED;
@@ -243,6 +253,8 @@ public final class ApiServerLifecycle implements HttpRequestHandler {
         public Thread newThread(Runnable task) {
             Thread thread = new Thread(task, prefix + "-" + number.incrementAndGet());
             thread.setDaemon(true);
+            // it would inherit that of the event loop or the writer that has handed it a task
+            thread.setPriority(Thread.NORM_PRIORITY);
             thread.setContextClassLoader(ApiServerLifecycle.class.getClassLoader());
             return thread;
         }

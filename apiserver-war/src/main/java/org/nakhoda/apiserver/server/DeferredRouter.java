@@ -6,6 +6,7 @@ import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.ApiRouter;
 import org.nakhoda.apiserver.request.ResourcePath;
+import org.nakhoda.apiserver.request.RoutingResult;
 
 /** Lets subsystems keep a reference to the router, which is built from them and therefore after them. */
 final class DeferredRouter implements ApiRouter {
@@ -36,6 +37,11 @@ final class DeferredRouter implements ApiRouter {
     @Override
     public Optional<ApiResponse> handleAtOnce(ApiRequest request) {
         return target().handleAtOnce(request);
+    }
+
+    @Override
+    public RoutingResult handleOrQueue(ApiRequest request) {
+        return target().handleOrQueue(request);
     }
 
     @Override

@@ -33,7 +33,7 @@ import org.nakhoda.db.store.ClusterStore;
 final class RoutingModule implements AutoCloseable {
     /** The API's port has 128 workers: those that are left serve the requests that need no seat. */
     private static final PriorityAndFairness.Limits REQUESTS_IN_FLIGHT =
-            new PriorityAndFairness.Limits(64, 56, Duration.ofSeconds(5));
+            new PriorityAndFairness.Limits(64, 56, Duration.ofSeconds(15));
 
     final PriorityAndFairness flowControl;
     final ApiServiceController aggregation;

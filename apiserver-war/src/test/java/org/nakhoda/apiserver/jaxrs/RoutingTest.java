@@ -138,7 +138,12 @@ class RoutingTest {
             }
 
             @Override
-            public FlowControl.Permit enter(RequestInfo target, UserInfo user) {
+            public FlowControl.Ticket enqueue(RequestInfo target, UserInfo user) {
+                throw new AssertionError("there is a seat for every request");
+            }
+
+            @Override
+            public FlowControl.Permit enter(RequestInfo target, UserInfo user, FlowControl.Waiter waiter) {
                 taken.incrementAndGet();
                 held.incrementAndGet();
                 return held::decrementAndGet;

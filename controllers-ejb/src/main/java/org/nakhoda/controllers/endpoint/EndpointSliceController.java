@@ -58,8 +58,8 @@ public final class EndpointSliceController implements Reconciler<ObjectName> {
         return context.runner("endpointslice", controller)
                 .fedBy(KeySource.of(services))
                 .fedBy(KeySource.lookedUp(context.informers().of(Node.class)))
-                .fedBy(KeySource.of(pods, pod -> ServicePods.selecting(pod, services)))
-                .fedBy(KeySource.of(slices, slice -> writer.service(slice).stream()))
+                .fedInBatchesBy(KeySource.of(pods, pod -> ServicePods.selecting(pod, services)))
+                .fedInBatchesBy(KeySource.of(slices, slice -> writer.service(slice).stream()))
                 .build();
     }
 

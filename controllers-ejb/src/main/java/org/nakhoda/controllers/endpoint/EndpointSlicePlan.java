@@ -46,8 +46,10 @@ record EndpointSlicePlan(List<EndpointSlice> create, List<EndpointSlice> update,
         left.sort(Comparator.comparing(slice -> slice.getMetadata().getName()));
         groups.forEach((ports, endpoints) -> {
             List<EndpointSlice> fitting = left.stream()
-                    .filter(slice ->
-                            endpoints.isEmpty() || sorted(slice.getPorts()).equals(ports))
+                    // the placeholder of a Service without endpoints takes the first ones
+                    .filter(slice -> endpoints.isEmpty()
+                            || slice.getEndpoints().isEmpty()
+                            || sorted(slice.getPorts()).equals(ports))
                     .toList();
             left.removeAll(fitting);
             plan.arrange(fitting, ports, endpoints, labels, fresh);

@@ -62,8 +62,8 @@ public final class EndpointsController implements Reconciler<ObjectName> {
                         "endpoints",
                         new EndpointsController(services, pods, endpoints, context.clientFor("endpoint-controller")))
                 .fedBy(KeySource.of(services))
-                .fedBy(KeySource.of(pods, pod -> ServicePods.selecting(pod, services)))
-                .fedBy(KeySource.of(endpoints))
+                .fedInBatchesBy(KeySource.of(pods, pod -> ServicePods.selecting(pod, services)))
+                .fedInBatchesBy(KeySource.of(endpoints))
                 .build();
     }
 

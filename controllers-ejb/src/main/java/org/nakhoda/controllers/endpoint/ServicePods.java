@@ -47,8 +47,13 @@ final class ServicePods {
                 .toList();
     }
 
-    /** The Services that select a pod. */
+    /** The Services of which a pod is an endpoint: none while it has no address. */
     static Stream<ObjectName> selecting(Pod pod, Informer<Service> services) {
+        if (pod.getStatus() == null
+                || (pod.getStatus().getPodIP() == null
+                        && pod.getStatus().getPodIPs().isEmpty())) {
+            return Stream.empty();
+        }
         Map<String, String> labels =
                 Objects.requireNonNullElse(pod.getMetadata().getLabels(), Map.of());
         return services

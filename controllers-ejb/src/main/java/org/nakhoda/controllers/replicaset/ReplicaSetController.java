@@ -75,8 +75,9 @@ public final class ReplicaSetController<T extends HasMetadata> implements Reconc
                 new PodControlWithExpectations(pods, kind.name(), context.clock()),
                 context.clock());
         return context.runner(kind.queue(), controller)
-                .fedBy(KeySource.of(sets))
-                .fedBy(KeySource.of(pods, PodOwnerLookup.keys(kind.name(), sets, set -> kind.toSet()
+                .fedBy(KeySource.ofSpecChanges(sets))
+                .fedInBatchesBy(KeySource.of(sets))
+                .fedInBatchesBy(KeySource.of(pods, PodOwnerLookup.keys(kind.name(), sets, set -> kind.toSet()
                         .apply(set)
                         .getSpec()
                         .getSelector())))

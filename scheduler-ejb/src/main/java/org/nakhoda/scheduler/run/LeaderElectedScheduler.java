@@ -117,7 +117,7 @@ public final class LeaderElectedScheduler implements LeaderElectedComponent {
         @Override
         public void run() {
             try (KubernetesClient client = controlPlane.clientFor(USER);
-                    Informers informers = new Informers(client, executor)) {
+                    Informers informers = new Informers(client, executor, controlPlane.sharedInformers())) {
                 instance = new SchedulerInstance(configuration, client, informers, executor, clock);
                 instance.runUntil(() -> stopping);
             } catch (InterruptedException e) {

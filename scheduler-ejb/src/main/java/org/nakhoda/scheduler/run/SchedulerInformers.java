@@ -31,14 +31,14 @@ final class SchedulerInformers {
     private SchedulerInformers() {}
 
     static void connect(Informers informers, SchedulerEventHandlers to, VolumeClaimBinder claims, DeviceCache devices) {
-        informers.of(Node.class).onChange(change -> {
+        informers.onChange(Node.class, change -> {
             if (change.isDeletion()) {
                 to.nodeGone(change.latest());
             } else {
                 to.nodeSeen(change.latest());
             }
         });
-        informers.of(Pod.class).onChange(change -> {
+        informers.onChange(Pod.class, change -> {
             if (change.isDeletion()) {
                 to.podGone(change.latest());
             } else {

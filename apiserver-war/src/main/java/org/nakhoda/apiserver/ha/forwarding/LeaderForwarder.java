@@ -41,7 +41,7 @@ public final class LeaderForwarder implements LeaderForwarding {
     private static final long PAUSE_MILLIS = 20;
 
     /** The API's port has 128 workers: some have to stay for reads. */
-    private static final int UNDER_WAY = 64;
+    private static final int UNDER_WAY = 96;
 
     private static final int WAITING = 32;
 
@@ -81,6 +81,13 @@ public final class LeaderForwarder implements LeaderForwarding {
             return Optional.empty();
         }
         return isForwarded(request) ? Optional.of(notDone(request)) : send(request, target, masters.get());
+    }
+
+    @Override
+    public boolean awaitsLeader(RequestInfo target) {
+        return store.epoch().isEmpty()
+                && (mayWrite(target) || asksForLeadersMemory(target))
+                && store.masters().filter(masters -> masters.leader().isEmpty()).isPresent();
     }
 
     @Override

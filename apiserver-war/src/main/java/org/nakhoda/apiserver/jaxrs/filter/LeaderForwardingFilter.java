@@ -15,6 +15,14 @@ final class LeaderForwardingFilter implements RequestFilter {
     @Override
     public Optional<Response> onRequest(RequestState state) {
         state.forwardable = state.received.caller() == null && state.mode != RequestState.Mode.NON_BLOCKING;
-        return state.forwardable ? RequestFilter.respond(forwarding.instead(state.request, state.info)) : CONTINUE;
+        if (!state.forwardable) {
+            return CONTINUE;
+        }
+        // A request keeps its seat while it is forwarded, which shares the leader fairly. But reads must not wait
+        // behind an election.
+        if (forwarding.awaitsLeader(state.info)) {
+            state.releaseSeat();
+        }
+        return RequestFilter.respond(forwarding.instead(state.request, state.info));
     }
 }

@@ -18,7 +18,7 @@ final class MetricsFilter implements RequestFilter, ResponseFilter {
     @Override
     public Optional<Response> onRequest(RequestState state) {
         state.enteredApi = true;
-        state.startNanos = System.nanoTime();
+
         observer.started(state.info);
         return CONTINUE;
     }

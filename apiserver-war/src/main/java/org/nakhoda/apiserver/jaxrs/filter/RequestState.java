@@ -22,6 +22,7 @@ public final class RequestState {
     /** Which of {@link ApiRouter}'s methods was called. */
     public enum Mode {
         BLOCKING,
+        QUEUEING,
         FORWARDED,
         NON_BLOCKING,
         MATCH_ONLY
@@ -40,10 +41,13 @@ public final class RequestState {
     RequestInfo info;
     UnaryOperator<ApiResponse> browserResponse;
     boolean enteredApi;
-    long startNanos;
+
     boolean forwardable;
     FlowControl.Flow flow;
     FlowControl.Permit seat;
+    FlowControl.Ticket ticket;
+    long startNanos = System.nanoTime();
+
     private ApiResponse response;
 
     private RequestState(ApiRequest request, Mode mode, ExtendedUriInfo matched) {
@@ -109,6 +113,18 @@ public final class RequestState {
                 .map(ResourceMethod::getHttpMethod)
                 .sorted()
                 .toList();
+    }
+
+    /** Present if the request was queued for a seat. */
+    public Optional<FlowControl.Ticket> ticket() {
+        return Optional.ofNullable(ticket);
+    }
+
+    /** Takes over the place of a request that was queued. */
+    public void resume(RequestState queued) {
+        flow = queued.flow;
+        ticket = queued.ticket;
+        startNanos = queued.startNanos;
     }
 
     /** Idempotent. */

@@ -17,8 +17,11 @@ final class FairQueue {
     /** Those that are not empty, the next one to be served first. */
     private final Map<Integer, ArrayDeque<QueuedRequest>> queues = new LinkedHashMap<>();
 
-    /** @return whether there was room */
-    boolean offer(long flow, QueuedRequest waiter, PriorityLevel.Limits limits) {
+    /**
+     * @param bounded false to queue the request whatever the limits
+     * @return whether there was room
+     */
+    boolean offer(long flow, QueuedRequest waiter, PriorityLevel.Limits limits, boolean bounded) {
         int shortest = -1;
         int length = Integer.MAX_VALUE;
         for (int index : hand(flow, limits.queues(), limits.handSize())) {
@@ -29,10 +32,11 @@ final class FairQueue {
                 length = size;
             }
         }
-        if (shortest < 0 || length >= limits.queueLengthLimit()) {
+        if (bounded && (shortest < 0 || length >= limits.queueLengthLimit())) {
             return false;
         }
-        queues.computeIfAbsent(shortest, index -> new ArrayDeque<>()).add(waiter);
+        queues.computeIfAbsent(Math.max(0, shortest), index -> new ArrayDeque<>())
+                .add(waiter);
         return true;
     }
 

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.nakhoda.apiserver.request.ApiRequest;
+import org.nakhoda.apiserver.request.FlowControl;
 import org.nakhoda.apiserver.request.FlowControl.Flow;
 import org.nakhoda.apiserver.request.FlowControl.Permit;
 import org.nakhoda.apiserver.request.RequestInfo;
@@ -107,8 +108,17 @@ final class FlowSchemaSet {
             Map<String, String> headers)
             implements Flow {
         @Override
-        public Permit enter(RequestInfo target, UserInfo caller) {
-            return seats.enter(level, counts, () -> schema.name() + "/" + schema.flow(target, caller));
+        public Permit enter(RequestInfo target, UserInfo caller, FlowControl.Waiter waiter) {
+            return seats.enter(level, counts, () -> name(target, caller), waiter);
+        }
+
+        @Override
+        public FlowControl.Ticket enqueue(RequestInfo target, UserInfo caller) {
+            return seats.enqueue(level, counts, name(target, caller));
+        }
+
+        private String name(RequestInfo target, UserInfo caller) {
+            return schema.name() + "/" + schema.flow(target, caller);
         }
 
         @Override

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Flow;
 import java.util.concurrent.ScheduledExecutorService;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.ResourceKey;
@@ -28,8 +29,8 @@ import org.nakhoda.db.store.StoredObject;
  *
  * <p>What differs from Kubernetes: every request takes one seat, where Kubernetes estimates a list's or a write's cost; a seat
  * is borrowed in the moment that it is needed and returned with the request, where Kubernetes moves limits between levels
- * every ten seconds; the queues of a level are served in turn, one request each, without regard to how long requests take; a
- * request waits on its own thread, so that over all levels only a few can, and for seconds; an answer that is written piece
+ * every ten seconds; the queues of a level are served in turn, one request each, without regard to how long requests take; the
+ * scheduler and the controllers of this process are never rejected; an answer that is written piece
  * by piece holds no seat while it is sent.
  */
 public final class PriorityAndFairness implements FlowControl, AutoCloseable {
@@ -78,7 +79,7 @@ public final class PriorityAndFairness implements FlowControl, AutoCloseable {
      * What the server can do at a time.
      *
      * @param seats requests in flight over all priority levels
-     * @param waiting requests that wait for a seat, each on a thread
+     * @param waiting requests that wait for a seat on a worker of the API's port
      */
     public record Limits(int seats, int waiting, Duration longestWait) {}
 

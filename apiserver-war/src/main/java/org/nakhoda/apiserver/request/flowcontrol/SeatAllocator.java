@@ -3,12 +3,16 @@ package org.nakhoda.apiserver.request.flowcontrol;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
@@ -22,17 +26,19 @@ import org.nakhoda.apiserver.request.flowcontrol.FlowSchemaCounters.Refused;
  * The seats of all priority levels, and the requests that wait for them. Who finds a seat takes no lock; the one lock here orders those that
  * wait.
  *
- * <p>A request waits on the thread that it came on. Therefore few may wait at a time, whatever the queues could hold, and none
- * for long: the door's workers are more than seats and waiters together, so that some are left for requests
- * that need no seat.
+ * <p>Most requests wait without a thread ({@link #enqueue}). Only a few may wait on a worker of the API's port, so that workers are
+ * left for the requests that have a seat or need none.
  */
 final class SeatAllocator {
+    private static final Duration UNLIMITED = Duration.ofNanos(Long.MAX_VALUE);
+
     private final int total;
-    private final int mostWaiting;
+
     private final Duration longestWait;
     private final InstantSource clock;
     private final ReentrantLock waitLock = new ReentrantLock();
     private final AtomicInteger waiting = new AtomicInteger();
+    private final Semaphore waitingWorkers;
 
     @GuardedBy("waitLock")
     private final Map<String, PriorityLevel> byName = new HashMap<>();
@@ -42,7 +48,7 @@ final class SeatAllocator {
     SeatAllocator(int total, int mostWaiting, Duration longestWait, InstantSource clock) {
         this.clock = clock;
         this.total = total;
-        this.mostWaiting = mostWaiting;
+        this.waitingWorkers = new Semaphore(mostWaiting);
         this.longestWait = longestWait;
     }
 
@@ -92,8 +98,12 @@ final class SeatAllocator {
      * @param flow names the flow, if the request has to wait
      * @throws ApiException TOO_MANY_REQUESTS
      */
-    Permit enter(PriorityLevel level, FlowSchemaCounters counts, Supplier<String> flow) {
-        return tryEnter(level, counts).orElseGet(() -> counted(await(level, counts, flow.get()), counts));
+    Permit enter(PriorityLevel level, FlowSchemaCounters counts, Supplier<String> flow, FlowControl.Waiter waiter) {
+        return tryEnter(level, counts).orElseGet(() -> switch (waiter) {
+            case CLIENT -> awaitOnWorker(level, counts, flow.get());
+            case FORWARDED -> await(enqueue(level, counts, flow.get()), longestWait);
+            case COMPONENT -> await(enqueue(level, counts, flow.get(), false), UNLIMITED);
+        });
     }
 
     /** Empty if the request would have to wait. */
@@ -105,7 +115,7 @@ final class SeatAllocator {
         return seat == null ? Optional.empty() : Optional.of(counted(seat, counts));
     }
 
-    private static Permit counted(Permit seat, FlowSchemaCounters counts) {
+    static Permit counted(Permit seat, FlowSchemaCounters counts) {
         counts.begun();
         return () -> {
             counts.ended();
@@ -129,76 +139,107 @@ final class SeatAllocator {
         return null;
     }
 
-    private Permit await(PriorityLevel level, FlowSchemaCounters counts, String flow) {
-        QueuedRequest waiter = new QueuedRequest(flow, clock.instant());
+    Duration longestWait() {
+        return longestWait;
+    }
+
+    /** The ticket is rejected at once if the flow's queues are full. */
+    QueuedRequest enqueue(PriorityLevel level, FlowSchemaCounters counts, String flow) {
+        return enqueue(level, counts, flow, true);
+    }
+
+    private QueuedRequest enqueue(PriorityLevel level, FlowSchemaCounters counts, String flow, boolean bounded) {
+        QueuedRequest request = new QueuedRequest(this, level, counts, flow, clock.instant());
+        boolean queued;
         waitLock.lock();
         try {
-            if (waiting.get() >= mostWaiting || !level.queue().offer(flow.hashCode(), waiter, level.limits())) {
-                counts.refused(level.limits().queues() == 0 ? Refused.CONCURRENCY_LIMIT : Refused.QUEUE_FULL);
-                throw refusal();
+            queued = level.queue().offer(flow.hashCode(), request, level.limits(), bounded);
+            if (queued) {
+                counts.queued();
+                waiting.incrementAndGet();
+                level.waiting().incrementAndGet();
             }
-            counts.queued();
-            waiting.incrementAndGet();
-            level.waiting().incrementAndGet();
-            // a seat may have become free before anybody could see that somebody waits
-            serveLocked(level);
         } finally {
             waitLock.unlock();
         }
-        boolean interrupted = false;
-        long since = System.nanoTime();
-        try {
-            if (waiter.await(longestWait.toMillis())) {
-                counts.waited(System.nanoTime() - since);
-                return waiter.permit();
-            }
-        } catch (InterruptedException e) {
-            interrupted = true;
+        if (queued) {
+            // a seat may have become free before anybody could see that somebody waits
+            released(level);
+        } else {
+            request.reject(level.limits().queues() == 0 ? Refused.CONCURRENCY_LIMIT : Refused.QUEUE_FULL);
         }
+        return request;
+    }
+
+    /** @return whether the request was still waiting */
+    boolean withdraw(PriorityLevel level, QueuedRequest request) {
         waitLock.lock();
         try {
-            if (level.queue().remove(waiter)) {
+            boolean removed = level.queue().remove(request);
+            if (removed) {
                 forgetLocked(level);
             }
+            return removed;
         } finally {
             waitLock.unlock();
         }
-        counts.waited(System.nanoTime() - since);
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
-        if (waiter.permit() == null) {
-            counts.refused(interrupted ? Refused.CANCELLED : Refused.TIME_OUT);
+    }
+
+    private Permit awaitOnWorker(PriorityLevel level, FlowSchemaCounters counts, String flow) {
+        if (!waitingWorkers.tryAcquire()) {
+            counts.refused(level.limits().queues() == 0 ? Refused.CONCURRENCY_LIMIT : Refused.QUEUE_FULL);
             throw refusal();
         }
-        return waiter.permit();
+        try {
+            return await(enqueue(level, counts, flow), longestWait);
+        } finally {
+            waitingWorkers.release();
+        }
+    }
+
+    private static Permit await(QueuedRequest request, Duration limit) {
+        try {
+            request.settled().get(limit.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (TimeoutException | ExecutionException e) {
+            request.expire();
+            request.settled().join();
+        } catch (InterruptedException e) {
+            request.cancel();
+            Thread.currentThread().interrupt();
+        }
+        return request.redeem();
     }
 
     private void released(PriorityLevel level) {
         if (waiting.get() == 0) {
             return;
         }
+        Map<QueuedRequest, Permit> served = new LinkedHashMap<>();
         waitLock.lock();
         try {
-            serveLocked(level);
-            for (PriorityLevel other : new ArrayList<>(levels)) {
-                serveLocked(other);
+            serveLocked(level, served);
+            for (PriorityLevel other : levels) {
+                serveLocked(other, served);
             }
         } finally {
             waitLock.unlock();
         }
+        served.forEach((request, seat) -> {
+            if (!request.grant(seat)) {
+                seat.close();
+            }
+        });
     }
 
     @GuardedBy("waitLock")
-    private void serveLocked(PriorityLevel level) {
+    private void serveLocked(PriorityLevel level, Map<QueuedRequest, Permit> served) {
         while (level.waiting().get() > 0) {
             Permit permit = take(level);
             if (permit == null) {
                 return;
             }
-            QueuedRequest next = level.queue().poll();
+            served.put(level.queue().poll(), permit);
             forgetLocked(level);
-            next.give(permit);
         }
     }
 
@@ -208,7 +249,7 @@ final class SeatAllocator {
         level.waiting().decrementAndGet();
     }
 
-    private static ApiException refusal() {
+    static ApiException refusal() {
         return ApiException.tryAgain(
                 Reason.TOO_MANY_REQUESTS,
                 "too many requests, please try again later",

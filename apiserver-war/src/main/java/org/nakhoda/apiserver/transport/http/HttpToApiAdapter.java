@@ -3,11 +3,13 @@ package org.nakhoda.apiserver.transport.http;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.request.ApiErrors;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.ResourcePath;
+import org.nakhoda.apiserver.request.RoutingResult;
 import org.nakhoda.apiserver.request.StreamedRequestBody;
 import org.nakhoda.apiserver.request.UriDecoder;
 import org.slf4j.Logger;
@@ -67,8 +69,6 @@ public final class HttpToApiAdapter {
             ApiRequest request = ApiRequestReader.read(head, NO_BODY, null, api);
             return api.handleAtOnce(request)
                     .map(response -> HttpResponsePreparer.of(head, response, auditId(request), false));
-        } catch (ApiException invalid) {
-            return Optional.of(reject(head, invalid));
         } catch (RuntimeException e) {
             return Optional.of(failed(head, e));
         }
@@ -81,9 +81,32 @@ public final class HttpToApiAdapter {
         }
         try {
             ApiRequest request = ApiRequestReader.read(head, body, upload, api);
-            return HttpResponsePreparer.of(head, api.handle(request), auditId(request), true);
-        } catch (ApiException invalid) {
-            return reject(head, invalid);
+            return prepared(head, request, () -> api.handle(request));
+        } catch (RuntimeException e) {
+            return failed(head, e);
+        }
+    }
+
+    /** As {@link #answer}, for an engine that can let a request wait for a seat without a thread. */
+    public RoutingResult answerOrQueue(RequestHead head, byte[] body, StreamedRequestBody upload) {
+        if (!METHODS.contains(head.method())) {
+            return new RoutingResult.Handled(reject(head, ApiErrors.methodNotAllowed()));
+        }
+        try {
+            ApiRequest request = ApiRequestReader.read(head, body, upload, api);
+            RoutingResult result = api.handleOrQueue(request);
+            if (result instanceof RoutingResult.Queued queued) {
+                return new RoutingResult.Queued(queued.ticket(), () -> prepared(head, request, queued.resume()));
+            }
+            return new RoutingResult.Handled(prepared(head, request, ((RoutingResult.Handled) result)::response));
+        } catch (RuntimeException e) {
+            return new RoutingResult.Handled(failed(head, e));
+        }
+    }
+
+    private static ApiResponse prepared(RequestHead head, ApiRequest request, Supplier<ApiResponse> response) {
+        try {
+            return HttpResponsePreparer.of(head, response.get(), auditId(request), true);
         } catch (RuntimeException e) {
             return failed(head, e);
         }
@@ -94,6 +117,9 @@ public final class HttpToApiAdapter {
     }
 
     private static ApiResponse failed(RequestHead head, RuntimeException failure) {
+        if (failure instanceof ApiException invalid) {
+            return reject(head, invalid);
+        }
         LOG.error("{} {} failed in the HTTP layer", head.method(), head.uri().pathForLog(), failure);
         return reject(head, ApiErrors.internal());
     }

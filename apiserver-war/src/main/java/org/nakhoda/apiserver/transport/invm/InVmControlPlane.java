@@ -1,10 +1,12 @@
 package org.nakhoda.apiserver.transport.invm;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
@@ -12,6 +14,7 @@ import org.nakhoda.apiserver.request.ApiHandler;
 import org.nakhoda.apiserver.security.authn.UserInfo;
 import org.nakhoda.client.ClusterConnection;
 import org.nakhoda.client.connect.ClientSerialization;
+import org.nakhoda.client.informer.Informers;
 
 /** Gives the components of this process clients that call the JAX-RS application directly. */
 public final class InVmControlPlane implements ClusterConnection {
@@ -21,6 +24,10 @@ public final class InVmControlPlane implements ClusterConnection {
     private final BooleanSupplier leading;
     private final BooleanSupplier serving;
     private final Executor executor;
+    private final Object informersLock = new Object();
+
+    @GuardedBy("informersLock")
+    private Informers informers;
 
     /** Of a process that is alone: there is nothing to be read while it does not lead. */
     public InVmControlPlane(ApiHandler api, BooleanSupplier leading, Executor executor) {
@@ -57,6 +64,25 @@ public final class InVmControlPlane implements ClusterConnection {
                 .withTaskExecutor(executor)
                 .withKubernetesSerialization(ClientSerialization.lean())
                 .build();
+    }
+
+    @Override
+    public Optional<Informers> sharedInformers() {
+        synchronized (informersLock) {
+            if (informers == null) {
+                informers = new Informers(clientFor("system:kube-controller-manager"), executor);
+            }
+            return Optional.of(informers);
+        }
+    }
+
+    /** Stops the shared informers. Idempotent. */
+    public void close() {
+        synchronized (informersLock) {
+            if (informers != null) {
+                informers.close();
+            }
+        }
     }
 
     /** As which component a user manages fields: controllers do as one, whatever their accounts. */

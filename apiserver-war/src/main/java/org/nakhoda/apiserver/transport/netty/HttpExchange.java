@@ -10,8 +10,11 @@ import java.nio.channels.ClosedChannelException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.ApiResponse.Body;
+import org.nakhoda.apiserver.request.FlowControl;
 import org.nakhoda.apiserver.request.StreamedRequestBody;
 import org.nakhoda.apiserver.request.UpgradeHeaders;
 import org.nakhoda.apiserver.transport.http.BufferedRequestBody;
@@ -57,6 +60,7 @@ final class HttpExchange {
     private BufferedRequestBody body = new BufferedRequestBody();
     private BlockingRequestBody inflow;
     private FairRequestExecutor.Task task;
+    private FlowControl.Ticket queued;
     private long unsent;
     private int weight;
 
@@ -148,16 +152,42 @@ final class HttpExchange {
         if (others) {
             atTheEnd(work::interrupt);
         }
+        submit(work, others);
+        arriving.advance(weight + bytes.length);
+    }
+
+    private void submit(RequestTask work, boolean others) {
         Optional<String> share = others ? hall.api().shareOf(head) : Optional.empty();
         task = share.isPresent()
                 ? hall.passers().addShared(share.get(), work)
                 : connection.line(others).add(work);
-        arriving.advance(weight + bytes.length);
+    }
+
+    /** Runs the task again once flow control has decided. The request stays in the budget for arriving ones meanwhile. */
+    void awaitSeat(FlowControl.Ticket ticket, RequestTask work) {
+        if (state != State.ASKED) {
+            ticket.cancel();
+            return;
+        }
+        task = null;
+        queued = ticket;
+        atTheEnd(ticket::cancel);
+        Future<?> timeout = connection
+                .channel()
+                .eventLoop()
+                .schedule(ticket::expire, ticket.timeout().toNanos(), TimeUnit.NANOSECONDS);
+        ticket.settled()
+                .thenRun(() -> connection.later(() -> {
+                    timeout.cancel(false);
+                    if (state == State.ASKED) {
+                        submit(work, hall.api().waitsForOthers(head));
+                    }
+                }));
     }
 
     /** A request that is worked on goes on, unless its worker waits for the client. */
     private void crowdedOut() {
-        if (state == State.ARRIVING || task.cancel()) {
+        if (state == State.ARRIVING || task == null || task.cancel()) {
             refuse(TransportErrors.busy("the request timed out while being received or queued"));
         } else if (inflow != null && !inflow.isWhole()) {
             abort();
@@ -183,6 +213,10 @@ final class HttpExchange {
         state = State.ANSWERING;
         body = null;
         task = null;
+        if (queued != null) {
+            // a client that does not read its rejection must not keep a seat
+            queued.cancel();
+        }
         arriving.leave();
         try {
             if (content instanceof Body.Tunnel tunnel) {

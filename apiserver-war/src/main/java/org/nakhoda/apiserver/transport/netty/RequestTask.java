@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.function.Consumer;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.ApiResponse.Body;
+import org.nakhoda.apiserver.request.RoutingResult;
 import org.nakhoda.apiserver.request.StreamedRequestBody;
 import org.nakhoda.apiserver.transport.http.RequestHead;
 
@@ -20,6 +21,9 @@ final class RequestTask implements Consumer<FairRequestExecutor.Task> {
 
     /** Null once it is answered: the answer may stay for long. */
     private byte[] body;
+
+    /** Set between the two runs of a request that waits for a seat. */
+    private RoutingResult.Queued queued;
 
     @GuardedBy("lock")
     private Thread worker;
@@ -49,7 +53,8 @@ final class RequestTask implements Consumer<FairRequestExecutor.Task> {
             connection.later(() -> exchange.failed(e));
         } finally {
             synchronized (lock) {
-                worker = null;
+                // the second run may have begun on another thread
+                worker = Thread.currentThread().equals(worker) ? null : worker;
                 // the next task of this thread is somebody else's
                 Thread.interrupted();
             }
@@ -57,8 +62,19 @@ final class RequestTask implements Consumer<FairRequestExecutor.Task> {
     }
 
     private void answer(FairRequestExecutor.Task task) throws IOException {
-        ApiResponse answer = connection.hall().api().answer(head, body, upload);
+        RoutingResult result = queued == null
+                ? connection.hall().api().answerOrQueue(head, body, upload)
+                : new RoutingResult.Handled(queued.resume().get());
         body = null;
+        queued = null;
+        if (result instanceof RoutingResult.Queued waiting) {
+            queued = waiting;
+            if (!connection.later(() -> exchange.awaitSeat(waiting.ticket(), this))) {
+                waiting.ticket().cancel();
+            }
+            return;
+        }
+        ApiResponse answer = ((RoutingResult.Handled) result).response();
         if (!connection.later(() -> exchange.answer(answer))) {
             answer.body().drop();
         }

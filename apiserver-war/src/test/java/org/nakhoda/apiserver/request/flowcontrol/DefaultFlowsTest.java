@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.apiserver.memory.MemoryStore;
 import org.nakhoda.apiserver.request.ApiRequest;
+import org.nakhoda.apiserver.request.FlowControl;
 import org.nakhoda.apiserver.security.authn.Authenticator.Credentials;
 import org.nakhoda.apiserver.security.authn.UserInfo;
 import org.nakhoda.apiserver.testing.SharedApiServer;
@@ -116,7 +117,7 @@ class DefaultFlowsTest {
         var flow = control().flow(request, SharedApiServer.server().router().describe(request), stranger);
 
         assertThat(flow.headers()).isEmpty();
-        flow.enter(SharedApiServer.server().router().describe(request), stranger)
+        flow.enter(SharedApiServer.server().router().describe(request), stranger, FlowControl.Waiter.CLIENT)
                 .close();
     }
 

@@ -16,10 +16,12 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.discovery.Requests;
+import org.nakhoda.apiserver.request.FlowControl;
 import org.nakhoda.apiserver.request.FlowControl.Permit;
 
 class SeatAllocatorTest {
@@ -51,17 +53,17 @@ class SeatAllocatorTest {
     void aLevelWithoutQueuesRefusesWhoFindsNoSeatAndTellsWhenToComeBack() {
         SeatAllocator seats = new SeatAllocator(2, 10, LONG, InstantSource.system());
         PriorityLevel level = seats.divide(List.of(level("a", 1, 0, 0, 0))).get("a");
-        seats.enter(level, counts, () -> "x");
-        Permit second = seats.enter(level, counts, () -> "x");
+        enter(seats, level, counts, () -> "x");
+        Permit second = enter(seats, level, counts, () -> "x");
 
-        assertThatThrownBy(() -> seats.enter(level, counts, () -> "x"))
+        assertThatThrownBy(() -> enter(seats, level, counts, () -> "x"))
                 .isInstanceOfSatisfying(ApiException.class, refusal -> {
                     assertThat(refusal.reason().code()).isEqualTo(429);
                     assertThat(refusal.retryAfterSeconds()).isEqualTo(1);
                 });
 
         second.close();
-        seats.enter(level, counts, () -> "x").close();
+        enter(seats, level, counts, () -> "x").close();
     }
 
     @Test
@@ -71,10 +73,10 @@ class SeatAllocatorTest {
                 seats.divide(List.of(level("busy", 10, 0, -1, 0), level("idle", 10, 50, -1, 0)));
         List<Permit> held = new ArrayList<>();
         for (int i = 0; i < 15; i++) {
-            held.add(seats.enter(levels.get("busy"), counts, () -> "x"));
+            held.add(enter(seats, levels.get("busy"), counts, () -> "x"));
         }
 
-        assertThatThrownBy(() -> seats.enter(levels.get("busy"), counts, () -> "x"))
+        assertThatThrownBy(() -> enter(seats, levels.get("busy"), counts, () -> "x"))
                 .isInstanceOf(ApiException.class);
         assertThat(levels.get("idle").seatsTaken()).isEqualTo(5);
 
@@ -89,10 +91,10 @@ class SeatAllocatorTest {
         Map<String, PriorityLevel> levels =
                 seats.divide(List.of(level("busy", 10, 0, 20, 0), level("idle", 10, 100, -1, 0)));
         for (int i = 0; i < 12; i++) {
-            seats.enter(levels.get("busy"), counts, () -> "x");
+            enter(seats, levels.get("busy"), counts, () -> "x");
         }
 
-        assertThatThrownBy(() -> seats.enter(levels.get("busy"), counts, () -> "x"))
+        assertThatThrownBy(() -> enter(seats, levels.get("busy"), counts, () -> "x"))
                 .isInstanceOf(ApiException.class);
     }
 
@@ -100,10 +102,10 @@ class SeatAllocatorTest {
     void whoWaitsGetsTheSeatThatBecomesFree() throws Exception {
         SeatAllocator seats = new SeatAllocator(1, 10, LONG, InstantSource.system());
         PriorityLevel level = seats.divide(List.of(level("a", 1, 0, 0, 8))).get("a");
-        Permit held = seats.enter(level, counts, () -> "x");
+        Permit held = enter(seats, level, counts, () -> "x");
 
         CompletableFuture<Permit> waiting =
-                CompletableFuture.supplyAsync(() -> seats.enter(level, counts, () -> "x"), threads);
+                CompletableFuture.supplyAsync(() -> enter(seats, level, counts, () -> "x"), threads);
         await(level, 1);
         assertThat(waiting).isNotDone();
         held.close();
@@ -116,12 +118,12 @@ class SeatAllocatorTest {
     void whoWaitsTooLongIsRefusedAndNoSeatIsLost() {
         SeatAllocator seats = new SeatAllocator(1, 10, Duration.ofMillis(20), InstantSource.system());
         PriorityLevel level = seats.divide(List.of(level("a", 1, 0, 0, 8))).get("a");
-        Permit held = seats.enter(level, counts, () -> "x");
+        Permit held = enter(seats, level, counts, () -> "x");
 
-        assertThatThrownBy(() -> seats.enter(level, counts, () -> "x")).isInstanceOf(ApiException.class);
+        assertThatThrownBy(() -> enter(seats, level, counts, () -> "x")).isInstanceOf(ApiException.class);
 
         held.close();
-        seats.enter(level, counts, () -> "x").close();
+        enter(seats, level, counts, () -> "x").close();
         assertThat(level.waiting().get()).isZero();
     }
 
@@ -129,26 +131,26 @@ class SeatAllocatorTest {
     void noMoreWaitThanThereAreThreadsForIt() throws Exception {
         SeatAllocator seats = new SeatAllocator(1, 2, LONG, InstantSource.system());
         PriorityLevel level = seats.divide(List.of(level("a", 1, 0, 0, 64))).get("a");
-        seats.enter(level, counts, () -> "x");
-        threads.execute(() -> seats.enter(level, counts, () -> "y"));
-        threads.execute(() -> seats.enter(level, counts, () -> "z"));
+        enter(seats, level, counts, () -> "x");
+        threads.execute(() -> enter(seats, level, counts, () -> "y"));
+        threads.execute(() -> enter(seats, level, counts, () -> "z"));
         await(level, 2);
 
-        assertThatThrownBy(() -> seats.enter(level, counts, () -> "w")).isInstanceOf(ApiException.class);
+        assertThatThrownBy(() -> enter(seats, level, counts, () -> "w")).isInstanceOf(ApiException.class);
     }
 
     @Test
     void aFlowWithManyRequestsDoesNotKeepAnotherFromItsTurn() throws Exception {
         SeatAllocator seats = new SeatAllocator(1, 100, LONG, InstantSource.system());
         PriorityLevel level = seats.divide(List.of(level("a", 1, 0, 0, 512))).get("a");
-        Permit held = seats.enter(level, counts, () -> "first");
+        Permit held = enter(seats, level, counts, () -> "first");
         LinkedBlockingQueue<String> served = new LinkedBlockingQueue<>();
         // a hand of two queues of three: six of the loud flow wait at most
         for (int i = 1; i <= 6; i++) {
             queueUp(seats, level, "loud", served);
             await(level, i);
         }
-        assertThatThrownBy(() -> seats.enter(level, counts, () -> "loud")).isInstanceOf(ApiException.class);
+        assertThatThrownBy(() -> enter(seats, level, counts, () -> "loud")).isInstanceOf(ApiException.class);
         queueUp(seats, level, "quiet", served);
         await(level, 7);
 
@@ -163,7 +165,7 @@ class SeatAllocatorTest {
 
     private void queueUp(SeatAllocator seats, PriorityLevel level, String flow, LinkedBlockingQueue<String> served) {
         threads.execute(() -> {
-            Permit permit = seats.enter(level, counts, () -> flow);
+            Permit permit = enter(seats, level, counts, () -> flow);
             served.add(flow);
             permit.close();
         });
@@ -184,7 +186,7 @@ class SeatAllocatorTest {
             all.add(CompletableFuture.runAsync(
                     () -> {
                         for (int k = 0; k < 500; k++) {
-                            try (Permit permit = seats.enter(level, counts, () -> flow)) {
+                            try (Permit permit = enter(seats, level, counts, () -> flow)) {
                                 most.accumulateAndGet(now.incrementAndGet(), Math::max);
                                 if (ThreadLocalRandom.current().nextInt(8) == 0) {
                                     Thread.yield();
@@ -212,6 +214,52 @@ class SeatAllocatorTest {
         assertThat(FairQueue.hand(7, 4, 8)).containsExactlyInAnyOrder(0, 1, 2, 3);
     }
 
+    private static Permit enter(
+            SeatAllocator seats, PriorityLevel level, FlowSchemaCounters counts, Supplier<String> flow) {
+        return seats.enter(level, counts, flow, FlowControl.Waiter.CLIENT);
+    }
+
+    @Test
+    void ticketsWaitWithoutThreadsAndGetTheSeatsInTurn() {
+        SeatAllocator seats = new SeatAllocator(1, 0, LONG, InstantSource.system());
+        PriorityLevel level = seats.divide(List.of(level("a", 1, 0, 0, 1))).get("a");
+        Permit held = enter(seats, level, counts, () -> "x");
+        QueuedRequest expired = seats.enqueue(level, counts, "x");
+        QueuedRequest abandoned = seats.enqueue(level, counts, "x");
+        QueuedRequest served = seats.enqueue(level, counts, "x");
+        QueuedRequest beyondTheQueue = seats.enqueue(level, counts, "x");
+
+        expired.expire();
+        held.close();
+        assertThat(served.settled()).isNotDone();
+        abandoned.cancel();
+
+        assertThat(List.of(expired, beyondTheQueue))
+                .allSatisfy(ticket -> assertThatThrownBy(ticket::redeem).isInstanceOf(ApiException.class));
+        Permit seat = served.redeem();
+        served.cancel();
+        assertThat(level.seatsTaken()).isEqualTo(1);
+        seat.close();
+        assertThat(level.seatsTaken()).isZero();
+        assertThat(counts.waiting()).isZero();
+    }
+
+    @Test
+    void aComponentWaitsWhereAClientIsRejected() throws Exception {
+        SeatAllocator seats = new SeatAllocator(1, 0, Duration.ZERO, InstantSource.system());
+        PriorityLevel level = seats.divide(List.of(level("a", 1, 0, 0, 0))).get("a");
+        Permit held = enter(seats, level, counts, () -> "x");
+
+        CompletableFuture<Permit> component = CompletableFuture.supplyAsync(
+                () -> seats.enter(level, counts, () -> "x", FlowControl.Waiter.COMPONENT), threads);
+        await(level, 1);
+        assertThatThrownBy(() -> enter(seats, level, counts, () -> "x")).isInstanceOf(ApiException.class);
+        held.close();
+
+        component.get(30, TimeUnit.SECONDS).close();
+        assertThat(level.seatsTaken()).isZero();
+    }
+
     private static void await(PriorityLevel level, int waiting) {
         while (level.waiting().get() < waiting) {
             Thread.onSpinWait();
@@ -223,14 +271,14 @@ class SeatAllocatorTest {
         SeatAllocator seats = new SeatAllocator(1, 10, Duration.ofMillis(20), InstantSource.system());
         PriorityLevel queued = seats.divide(List.of(level("a", 1, 0, 0, 1))).get("a");
 
-        Permit held = seats.enter(queued, counts, () -> "schema/flow");
+        Permit held = enter(seats, queued, counts, () -> "schema/flow");
         assertThat(counts.executing()).isEqualTo(1);
-        assertThatThrownBy(() -> seats.enter(queued, counts, () -> "schema/flow"))
+        assertThatThrownBy(() -> enter(seats, queued, counts, () -> "schema/flow"))
                 .isInstanceOf(ApiException.class);
         held.close();
         PriorityLevel refusing = seats.divide(List.of(level("b", 1, 0, 0, 0))).get("b");
-        Permit other = seats.enter(refusing, counts, () -> "schema/flow");
-        assertThatThrownBy(() -> seats.enter(refusing, counts, () -> "schema/flow"))
+        Permit other = enter(seats, refusing, counts, () -> "schema/flow");
+        assertThatThrownBy(() -> enter(seats, refusing, counts, () -> "schema/flow"))
                 .isInstanceOf(ApiException.class);
         other.close();
 
@@ -250,9 +298,9 @@ class SeatAllocatorTest {
         FlowMetrics metrics = new FlowMetrics(new SimpleMeterRegistry());
         FlowControlDumps dumps = new FlowControlDumps(seats, metrics);
         FlowSchemaCounters flow = metrics.of("schema", "a");
-        Permit held = seats.enter(level, flow, () -> "schema/first");
+        Permit held = enter(seats, level, flow, () -> "schema/first");
         CompletableFuture<Permit> waiting =
-                CompletableFuture.supplyAsync(() -> seats.enter(level, flow, () -> "schema/user/x"), threads);
+                CompletableFuture.supplyAsync(() -> enter(seats, level, flow, () -> "schema/user/x"), threads);
         while (flow.waiting() == 0) {
             Thread.onSpinWait();
         }

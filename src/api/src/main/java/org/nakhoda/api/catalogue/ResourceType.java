@@ -64,6 +64,34 @@ public final class ResourceType {
         this.deprecation = builder.deprecation;
     }
 
+    private ResourceType(ResourceType whole, Conversion excerpt) {
+        this.resource = whole.resource;
+        this.version = whole.version;
+        this.kind = whole.kind;
+        this.singular = whole.singular;
+        this.listKind = whole.listKind;
+        this.shortNames = whole.shortNames;
+        this.categories = whole.categories;
+        this.scope = whole.scope;
+        this.verbs = whole.verbs;
+        this.subresources = whole.subresources;
+        this.scale = whole.scale;
+        this.schema = whole.schema;
+        this.strategy = whole.strategy;
+        this.columns = whole.columns;
+        this.selectableFields = whole.selectableFields;
+        this.exposure = whole.exposure;
+        this.conversion = excerpt;
+        this.updateNeedsRevision = whole.updateNeedsRevision;
+        this.createdByUpdate = whole.createdByUpdate;
+        this.deprecation = whole.deprecation;
+    }
+
+    /** The same kind, for reading only some fields of its objects. */
+    public ResourceType excerpted(Conversion excerpt) {
+        return new ResourceType(this, excerpt);
+    }
+
     public static Builder of(String group, String version, String kind) {
         return new Builder(group, version, kind);
     }

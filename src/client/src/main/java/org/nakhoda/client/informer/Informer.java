@@ -38,6 +38,10 @@ public final class Informer<T extends HasMetadata> implements Lister<T> {
     private final Map<String, CacheIndex<T>> indexes = new ConcurrentHashMap<>();
     private final Map<String, LabelSetIndex<T>> labelIndexes = new ConcurrentHashMap<>();
     private final Reflector reflector;
+
+    /** Keeps the store from changing while an index is added. */
+    private final Object writeLock = new Object();
+
     private final Executor executor;
     private final CompletableFuture<Void> synced = new CompletableFuture<>();
 
@@ -76,12 +80,16 @@ public final class Informer<T extends HasMetadata> implements Lister<T> {
     }
 
     /**
-     * Sets up an index, before the informers start.
+     * Sets up an index, which is complete when this returns.
      *
      * @param values under which an object is to be found; a function of its state alone
      */
     public void index(String name, Function<T, List<String>> values) {
-        indexes.put(name, new CacheIndex<>(values));
+        CacheIndex<T> index = new CacheIndex<>(values);
+        synchronized (writeLock) {
+            store.values().forEach(object -> index.change(ObjectName.of(object), null, object));
+            indexes.put(name, index);
+        }
     }
 
     /**
@@ -131,6 +139,17 @@ public final class Informer<T extends HasMetadata> implements Lister<T> {
             store.values().forEach(object -> call(handler, new InformerEvent<>(Optional.empty(), Optional.of(object))));
             handlers.add(handler);
         });
+    }
+
+    void removeHandler(Consumer<InformerEvent<T>> handler) {
+        reflector.serially(() -> handlers.remove(handler));
+    }
+
+    /** Completes when the cache is synced, and the handlers that were added so far have been shown all of it. */
+    CompletionStage<Void> replayed() {
+        CompletableFuture<Void> replayed = new CompletableFuture<>();
+        reflector.serially(() -> replayed.completeAsync(() -> null, executor));
+        return CompletableFuture.allOf(synced, replayed);
     }
 
     private void call(Consumer<InformerEvent<T>> handler, InformerEvent<T> change) {
@@ -218,9 +237,11 @@ public final class Informer<T extends HasMetadata> implements Lister<T> {
             ObjectName name = ObjectName.of(object);
             unseen.remove(name);
             unreadable.remove(name);
-            T before = store.put(name, object, json);
-            indexes.values().forEach(index -> index.change(name, before, object));
-            labelIndexes.values().forEach(index -> index.change(name, before, object));
+            T before;
+            synchronized (writeLock) {
+                before = store.put(name, object, json);
+                reindex(name, before, object);
+            }
             if (before == null) {
                 pass(new InformerEvent<>(Optional.empty(), Optional.of(object)));
             } else if (!before.getMetadata()
@@ -272,12 +293,21 @@ public final class Informer<T extends HasMetadata> implements Lister<T> {
 
         /** @param last null if only the cache knows */
         private void forget(ObjectName name, T last) {
-            T before = store.remove(name);
+            T before;
+            synchronized (writeLock) {
+                before = store.remove(name);
+                if (before != null) {
+                    reindex(name, before, null);
+                }
+            }
             if (before != null) {
-                indexes.values().forEach(index -> index.change(name, before, null));
-                labelIndexes.values().forEach(index -> index.change(name, before, null));
                 pass(new InformerEvent<>(Optional.of(last == null ? before : last), Optional.empty()));
             }
+        }
+
+        private void reindex(ObjectName name, T before, T after) {
+            indexes.values().forEach(index -> index.change(name, before, after));
+            labelIndexes.values().forEach(index -> index.change(name, before, after));
         }
 
         private void pass(InformerEvent<T> change) {

@@ -83,6 +83,11 @@ final class Reflector {
             return new Collection(path, query, JSON, JSON);
         }
 
+        /** @param query empty, or parameters with an ampersand before each */
+        static Collection all(String path, String query) {
+            return new Collection(path, query, JSON, JSON);
+        }
+
         /** The objects' metadata only. */
         static Collection metadata(String path) {
             String meta = ";g=meta.k8s.io;v=v1," + JSON;

@@ -278,11 +278,10 @@ public final class WorkQueue<K> implements AutoCloseable {
 
     @GuardedBy("queueLock")
     private boolean hasReadyLocked() {
-        for (K key : dirty.keySet()) {
-            if (!working.contains(key)) {
-                return true;
-            }
+        int held = 0;
+        for (K key : working) {
+            held += dirty.containsKey(key) ? 1 : 0;
         }
-        return false;
+        return dirty.size() > held;
     }
 }

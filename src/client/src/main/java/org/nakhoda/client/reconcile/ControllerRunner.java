@@ -5,14 +5,17 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.nakhoda.api.retry.Backoff;
 import org.nakhoda.client.queue.DelayScheduler;
@@ -64,6 +67,7 @@ public final class ControllerRunner<K> {
     private final String name;
     private final Reconciler<K> reconciler;
     private final List<KeySource<K>> sources;
+    private final Set<KeySource<K>> batched;
     private final int workers;
     private final Executor executor;
     private final BiConsumer<Duration, Runnable> timer;
@@ -97,6 +101,7 @@ public final class ControllerRunner<K> {
         name = builder.name;
         reconciler = builder.reconciler;
         sources = List.copyOf(builder.sources);
+        batched = Set.copyOf(builder.batched);
         workers = builder.workers;
         executor = builder.executor;
         timer = builder.timer != null ? builder.timer : jdkTimer(executor);
@@ -143,7 +148,8 @@ public final class ControllerRunner<K> {
             stateLock.unlock();
         }
         if (first) {
-            sources.forEach(source -> source.subscribe(this::add));
+            Consumer<K> batching = batchingSink();
+            sources.forEach(source -> source.subscribe(batched.contains(source) ? batching : this::add));
         }
         CompletableFuture.allOf(sources.stream()
                         .map(source -> source.synced().toCompletableFuture())
@@ -224,7 +230,16 @@ public final class ControllerRunner<K> {
         }
     }
 
+    private Consumer<K> batchingSink() {
+        BatchingDelay delay = new BatchingDelay();
+        return key -> enqueue(current -> current.addAfter(key, delay.next(System.nanoTime())));
+    }
+
     private void enqueue(K key, WorkQueue.Priority priority) {
+        enqueue(current -> current.add(key, priority));
+    }
+
+    private void enqueue(Consumer<WorkQueue<K>> adding) {
         WorkQueue<K> current;
         stateLock.lock();
         try {
@@ -235,7 +250,7 @@ public final class ControllerRunner<K> {
         } finally {
             stateLock.unlock();
         }
-        current.add(key, priority);
+        adding.accept(current);
         dispatch(current);
     }
 
@@ -387,6 +402,7 @@ public final class ControllerRunner<K> {
         private final Reconciler<K> reconciler;
         private final Executor executor;
         private final List<KeySource<K>> sources = new ArrayList<>();
+        private final Set<KeySource<K>> batched = new HashSet<>();
         private int workers = 4;
         private BiConsumer<Duration, Runnable> timer;
         private Supplier<WorkQueue<K>> queues = () -> new WorkQueue<>(Backoff.KUBERNETES);
@@ -402,6 +418,12 @@ public final class ControllerRunner<K> {
         public Builder<K> fedBy(KeySource<K> source) {
             sources.add(source);
             return this;
+        }
+
+        /** For a source of which many changes concern one key, such as a workload's pods: see {@link BatchingDelay}. */
+        public Builder<K> fedInBatchesBy(KeySource<K> source) {
+            batched.add(source);
+            return fedBy(source);
         }
 
         /** How many keys are worked on at a time; 4 unless set. */

@@ -2,6 +2,7 @@ package org.nakhoda.client.reconcile;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -62,6 +63,37 @@ public interface KeySource<K> {
                         .forEach(sink));
             }
         };
+    }
+
+    /** The keys of objects that appear, go, or get another generation. */
+    static <T extends HasMetadata> KeySource<ObjectName> ofSpecChanges(Informer<T> informer) {
+        KeySource<ObjectName> all = of(informer);
+        return new KeySource<>() {
+            @Override
+            public CompletionStage<Void> synced() {
+                return all.synced();
+            }
+
+            @Override
+            public Stream<ObjectName> all() {
+                return all.all();
+            }
+
+            @Override
+            public void subscribe(Consumer<ObjectName> sink) {
+                informer.onChange(change -> {
+                    if (!change.before()
+                            .map(KeySource::generation)
+                            .equals(change.after().map(KeySource::generation))) {
+                        sink.accept(ObjectName.of(change.latest()));
+                    }
+                });
+            }
+        };
+    }
+
+    private static long generation(HasMetadata object) {
+        return Objects.requireNonNullElse(object.getMetadata().getGeneration(), 0L);
     }
 
     /** No keys at all, of objects that a reconciler only looks up: it is not to begin before they are known. */

@@ -4,10 +4,13 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import org.nakhoda.api.net.IpRange;
 import org.nakhoda.client.event.EventRecorder;
 import org.nakhoda.client.informer.Informer;
+import org.nakhoda.client.informer.InformerEvent;
 import org.nakhoda.client.informer.Lister;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.ControllerRunner;
@@ -28,6 +31,9 @@ public final class NodeCidrController implements Reconciler<ObjectName> {
     private final EventRecorder events;
     private final List<PodCidrAllocation> allocations;
 
+    /** The parts of nodes that the cache shows, and that the worker may not have come to yet. */
+    private final Map<String, List<String>> unrecorded = new ConcurrentHashMap<>();
+
     private NodeCidrController(
             Lister<Node> nodes, KubernetesClient client, EventRecorder events, List<PodCidrAllocation> allocations) {
         this.nodes = nodes;
@@ -42,9 +48,10 @@ public final class NodeCidrController implements Reconciler<ObjectName> {
         List<PodCidrAllocation> allocations = network.cluster().stream()
                 .map(whole -> new PodCidrAllocation(whole, network.prefixLength(whole.family())))
                 .toList();
-        return context.runner(
-                        "node-ipam",
-                        new NodeCidrController(nodes, client, context.events(client, "cidrAllocator"), allocations))
+        NodeCidrController controller =
+                new NodeCidrController(nodes, client, context.events(client, "cidrAllocator"), allocations);
+        nodes.onChange(controller::observe);
+        return context.runner("node-ipam", controller)
                 .workers(1)
                 .fedBy(KeySource.of(nodes))
                 .build();
@@ -62,8 +69,12 @@ public final class NodeCidrController implements Reconciler<ObjectName> {
             occupied(node);
             return Result.done();
         }
-        // another node's part may be known to the cache only
-        nodes.all().stream().filter(other -> !podCidrs(other).isEmpty()).forEach(this::occupied);
+        for (String other : unrecorded.keySet()) {
+            List<String> parts = unrecorded.remove(other);
+            if (parts != null) {
+                allocations.forEach(allocation -> allocation.occupied(other, parts));
+            }
+        }
         List<String> given = new ArrayList<>();
         for (PodCidrAllocation allocation : allocations) {
             Optional<IpRange> part = allocation.allocate(key.name());
@@ -83,6 +94,11 @@ public final class NodeCidrController implements Reconciler<ObjectName> {
                 })
                 .send(client);
         return Result.done();
+    }
+
+    private void observe(InformerEvent<Node> change) {
+        List<String> parts = change.after().map(NodeCidrController::podCidrs).orElse(List.of());
+        unrecorded.compute(change.latest().getMetadata().getName(), (name, earlier) -> parts.isEmpty() ? null : parts);
     }
 
     private void occupied(Node node) {

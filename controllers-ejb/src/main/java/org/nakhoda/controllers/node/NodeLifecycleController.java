@@ -21,9 +21,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Stream;
 import org.nakhoda.client.event.EventRecorder;
 import org.nakhoda.client.informer.Informer;
+import org.nakhoda.client.informer.InformerEvent;
 import org.nakhoda.client.informer.Informers;
 import org.nakhoda.client.meta.ConditionAccessor;
 import org.nakhoda.client.meta.Timestamps;
@@ -43,15 +43,19 @@ public final class NodeLifecycleController implements Reconciler<ObjectName> {
     static final Duration GRACE = Duration.ofSeconds(40);
 
     private static final String LEASES = "kube-node-lease";
+    private static final String BY_READINESS = "readiness";
 
-    /** The node's latest heartbeat, and when this process first saw it. */
+    /** The latest heartbeat in a node's status, and when this process first saw it. */
     private record Heartbeat(String timestamps, Instant seen) {}
 
     private final Map<ObjectName, Heartbeat> heartbeats = new ConcurrentHashMap<>();
+    /** When this process saw the latest renewal of each node's Lease. */
+    private final Map<ObjectName, Instant> renewals = new ConcurrentHashMap<>();
+
     private final Map<ObjectName, Instant> nextChecks = new ConcurrentHashMap<>();
     private final AtomicReference<Instant> lastEviction = new AtomicReference<>(Instant.EPOCH);
     private final Informer<Node> nodes;
-    private final Informer<Lease> leases;
+
     private final Informer<Pod> pods;
     private final KubernetesClient client;
     private final EventRecorder events;
@@ -60,18 +64,40 @@ public final class NodeLifecycleController implements Reconciler<ObjectName> {
 
     public NodeLifecycleController(ControllerContext context) {
         this.nodes = context.informers().of(Node.class);
-        this.leases = context.informers().of(Lease.class);
+        nodes.index(
+                BY_READINESS,
+                node -> List.of(NodeConditionAndTaintPlan.ready(NodeConditionAndTaintPlan.conditions(node))));
+        Informer<Lease> leases = context.informers().of(Lease.class);
         this.pods = context.informers().of(Pod.class);
         this.client = context.clientFor("node-controller");
         this.events = context.events(client, "node-controller");
         this.clock = context.clock();
+        leases.onChange(this::leaseChanged);
         this.runner = context.runner("node-lifecycle", this)
                 .fedBy(KeySource.of(nodes))
                 .fedBy(KeySource.lookedUp(pods))
-                .fedBy(KeySource.of(leases, lease -> Stream.of(lease)
-                        .filter(it -> LEASES.equals(it.getMetadata().getNamespace()))
-                        .map(it -> ObjectName.clusterScoped(it.getMetadata().getName()))))
+                .fedBy(KeySource.lookedUp(leases))
                 .build();
+    }
+
+    /** A renewal only moves the node's deadline, so it causes no reconciliation. */
+    private void leaseChanged(InformerEvent<Lease> change) {
+        ObjectName lease = ObjectName.of(change.latest());
+        if (!lease.namespace().equals(LEASES)) {
+            return;
+        }
+        ObjectName node = ObjectName.clusterScoped(lease.name());
+        if (change.isDeletion()) {
+            renewals.remove(node);
+        } else if (!change.before()
+                .map(NodeLifecycleController::renewTime)
+                .equals(change.after().map(NodeLifecycleController::renewTime))) {
+            renewals.put(node, clock.instant());
+        }
+    }
+
+    private static String renewTime(Lease lease) {
+        return lease.getSpec() == null ? "" : String.valueOf(lease.getSpec().getRenewTime());
     }
 
     public ControllerRunner<ObjectName> runner() {
@@ -98,7 +124,9 @@ public final class NodeLifecycleController implements Reconciler<ObjectName> {
         }
         Node node = found.get();
         Instant now = clock.instant();
-        Instant deadline = heartbeat(key, node, now).seen.plus(GRACE);
+        Instant reported = heartbeat(key, node, now).seen;
+        Instant renewed = renewals.getOrDefault(key, reported);
+        Instant deadline = (renewed.isAfter(reported) ? renewed : reported).plus(GRACE);
         boolean overdue = !now.isBefore(deadline);
         List<NodeCondition> before = NodeConditionAndTaintPlan.conditions(node);
         List<NodeCondition> conditions = overdue ? NodeConditionAndTaintPlan.silent(before, now) : before;
@@ -115,21 +143,18 @@ public final class NodeLifecycleController implements Reconciler<ObjectName> {
         if (!NodeConditionAndTaintPlan.ready(conditions).equals(ConditionAccessor.TRUE)) {
             markPodsNotReady(key.name(), now);
         }
-        nextChecks.put(key, overdue ? now.plus(recheck) : deadline);
+        boolean ready = NodeConditionAndTaintPlan.ready(conditions).equals(ConditionAccessor.TRUE);
+        Instant again = now.plus(recheck);
+        nextChecks.put(key, overdue || (!ready && again.isBefore(deadline)) ? again : deadline);
         return Result.done();
     }
 
     private Heartbeat heartbeat(ObjectName key, Node node, Instant now) {
-        String renewed = leases.get(new ObjectName(LEASES, key.name()))
-                .map(lease -> lease.getSpec() == null
-                        ? null
-                        : String.valueOf(lease.getSpec().getRenewTime()))
-                .orElse("none");
-        String reported = NodeConditionAndTaintPlan.CONDITIONS
+        String timestamps = NodeConditionAndTaintPlan.CONDITIONS
                 .find(NodeConditionAndTaintPlan.conditions(node), NodeConditionAndTaintPlan.READY)
                 .map(NodeCondition::getLastHeartbeatTime)
                 .orElse("");
-        String timestamps = renewed + " " + reported;
+
         return heartbeats.compute(
                 key,
                 (name, known) ->
@@ -160,13 +185,9 @@ public final class NodeLifecycleController implements Reconciler<ObjectName> {
         if (NodeConditionAndTaintPlan.has(taints, taintKey, NodeConditionAndTaintPlan.NO_EXECUTE)) {
             return true;
         }
-        List<Node> all = nodes.all();
-        int notReady = (int) all.stream()
-                .filter(other -> !NodeConditionAndTaintPlan.ready(NodeConditionAndTaintPlan.conditions(other))
-                        .equals(ConditionAccessor.TRUE))
-                .count();
+        int notReady = nodes.size() - nodes.count(BY_READINESS, ConditionAccessor.TRUE);
         Instant last = lastEviction.get();
-        return EvictionRateLimiter.allows(all.size(), notReady, last, now) && lastEviction.compareAndSet(last, now);
+        return EvictionRateLimiter.allows(nodes.size(), notReady, last, now) && lastEviction.compareAndSet(last, now);
     }
 
     /** Takes the pods of a node that is not ready out of their Services. */

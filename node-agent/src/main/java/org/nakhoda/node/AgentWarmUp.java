@@ -56,7 +56,7 @@ final class AgentWarmUp {
                         .named("kubelet")
                         .open();
                 CriClient cri = new CriClient(NodeAgent.criSocket(settings), executor);
-                Informers informers = new Informers(client, executor);
+                Informers informers = Informers.forNode(client, executor);
                 NodeRegistration registration = new NodeRegistration(
                         client,
                         cri,

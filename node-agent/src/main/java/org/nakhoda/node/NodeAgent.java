@@ -124,13 +124,13 @@ final class NodeAgent implements AutoCloseable {
                 .open());
         OperationMetrics activity = new OperationMetrics();
         CriClient cri = opened(new CriClient(criSocket(settings), executor, activity));
-        Informers informers = opened(new Informers(client, executor));
+        Informers informers = opened(Informers.forNode(client, executor));
         EventRecorder recorder = new EventRecorder(client, "kubelet", settings.nodeName(), executor, clock);
         NodeNetwork network = opened(new NodeNetwork(settings, informers, recorder, executor));
         network.keepSavedRules();
         Informer<Pod> podInformer = informers.selected(Pod.class, Map.of("spec.nodeName", settings.nodeName()));
         Informer<Service> services = informers.of(Service.class);
-        Informer<Node> nodes = informers.of(Node.class);
+        Informer<Node> nodes = informers.selected(Node.class, Map.of("metadata.name", settings.nodeName()));
         Informer<EndpointSlice> slices = informers.of(EndpointSlice.class);
         slices.synced().thenRun(() -> masters.follow(() -> slices.inNamespace("default"), timer));
         RuntimeInfo runtime = RuntimeInfo.await(cri);

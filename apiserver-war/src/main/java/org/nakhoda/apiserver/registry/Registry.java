@@ -15,6 +15,7 @@ import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.catalogue.SubresourceDiscoveryInfo;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
+import org.nakhoda.api.networking.NetworkExcerpts;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
 import org.nakhoda.apiserver.admission.AdmissionPlugin;
@@ -113,7 +114,7 @@ public final class Registry {
     }
 
     public ApiResponse list(ApiRequest request, RequestInfo info) {
-        return run("list", request, info, call -> read(call, guard -> list.handle(call)));
+        return run("list", request, info, call -> read(call, guard -> list.handle(excerpted(call))));
     }
 
     public ApiResponse watch(ApiRequest request, RequestInfo info) {
@@ -124,7 +125,22 @@ public final class Registry {
                 call -> read(
                         call,
                         guard -> ObjectResponses.warned(
-                                call, watches.handle(call.request(), call.target(), call.type(), guard))));
+                                call,
+                                watches.handle(
+                                        call.request(),
+                                        call.target(),
+                                        excerpted(call).type(),
+                                        guard))));
+    }
+
+    /** Other resources and other values are served whole, as Kubernetes ignores parameters that it does not know. */
+    private static RequestContext excerpted(RequestContext call) {
+        return call.request()
+                .parameter(NetworkExcerpts.PARAMETER)
+                .filter(NetworkExcerpts.NETWORK::equals)
+                .flatMap(network -> NetworkExcerpts.of(call.type().resource()))
+                .map(type -> call.about(type, call.target()))
+                .orElse(call);
     }
 
     public ApiResponse create(ApiRequest request, RequestInfo info) {

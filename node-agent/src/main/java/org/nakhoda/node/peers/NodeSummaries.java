@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.nakhoda.api.networking.NetworkExcerpts;
 import org.nakhoda.client.informer.InformerEvent;
 
 /**
@@ -23,8 +24,8 @@ public final class NodeSummaries {
     public static final String ZONE = "topology.kubernetes.io/zone";
     public static final String EXCLUDED_FROM_BALANCERS = "node.kubernetes.io/exclude-from-external-load-balancers";
 
-    private static final Set<String> LABELS = Set.of(ZONE, EXCLUDED_FROM_BALANCERS);
-    private static final Set<String> CONDITIONS = Set.of("Ready", "NetworkUnavailable");
+    private static final Set<String> LABELS = NetworkExcerpts.NODE_LABELS;
+    private static final Set<String> CONDITIONS = NetworkExcerpts.NODE_CONDITIONS;
 
     private final Map<String, Node> summaries = new ConcurrentHashMap<>();
     private final List<Consumer<InformerEvent<Node>>> handlers = new CopyOnWriteArrayList<>();

@@ -66,7 +66,7 @@ public final class ServiceProxy implements AutoCloseable {
 
     private final Settings settings;
     private final NodeSummaries nodes;
-    private final Informer<Node> wholeNodes;
+    private final Informer<Node> ownNode;
     private final Informer<Service> services;
     private final Informer<EndpointSlice> slices;
     private final Informer<Pod> pods;
@@ -120,7 +120,7 @@ public final class ServiceProxy implements AutoCloseable {
                 .queue(() -> new WorkQueue<>(RETRY))
                 .build();
         this.nodes = nodes;
-        this.wholeNodes = informers.of(Node.class);
+        this.ownNode = informers.selected(Node.class, Map.of("metadata.name", settings.nodeName()));
         this.services = informers.of(Service.class);
         this.slices = informers.of(EndpointSlice.class);
         this.pods = informers.selected(Pod.class, Map.of("spec.nodeName", settings.nodeName()));
@@ -248,7 +248,7 @@ public final class ServiceProxy implements AutoCloseable {
             ProxyHealthz opened = new ProxyHealthz(
                     ProxyHealthz.PORT,
                     () -> !behind(),
-                    () -> wholeNodes.get(ObjectName.clusterScoped(settings.nodeName())));
+                    () -> ownNode.get(ObjectName.clusterScoped(settings.nodeName())));
             synchronized (lock) {
                 nodeHealth = Optional.of(opened);
             }

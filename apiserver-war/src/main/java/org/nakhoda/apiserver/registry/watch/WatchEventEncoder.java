@@ -88,6 +88,7 @@ final class WatchEventEncoder {
                 && type.conversion().isExcerpt()
                 && event.type() == StoreEvent.Type.MODIFIED
                 && event.previous() != null
+                && selection.matches(event.object()) == selection.matches(event.previous())
                 && Arrays.equals(
                         shaped(event.object()), StoredToServedConverter.at(event.revision(), shaped(event.previous())));
     }

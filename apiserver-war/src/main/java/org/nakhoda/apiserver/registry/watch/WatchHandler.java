@@ -34,6 +34,7 @@ public final class WatchHandler {
 
     private final ClusterStore store;
     private final ReadBarrier barrier;
+    private final BroadcastPacer pacer;
     private final ScheduledExecutorService timer;
 
     /** @param timer runs the short reminders of all watches */
@@ -41,6 +42,7 @@ public final class WatchHandler {
         this.store = store;
         this.barrier = new ReadBarrier(store);
         this.timer = timer;
+        this.pacer = new BroadcastPacer(timer);
     }
 
     /**
@@ -55,7 +57,17 @@ public final class WatchHandler {
         InitialEvents initial = initialEvents(request, asked);
         WatchEventEncoder frames = new WatchEventEncoder(type, writer, selection, guard);
         WatchResponseStream watch = open(target, type, asked, initial, bookmarks, frames, guard, timeout(request));
+        if (isBroadcast(request, target, frames)) {
+            watch.paceBy(pacer);
+        }
         return new ApiResponse(200, Map.of(), new Body.Frames(writer.contentType(), watch));
+    }
+
+    /** Whether this is a node's watch of something that all nodes watch. */
+    private static boolean isBroadcast(ApiRequest request, RequestInfo target, WatchEventEncoder frames) {
+        return request.caller().groups().contains("system:nodes")
+                && target.namespace().isEmpty()
+                && frames.indexedValue().isEmpty();
     }
 
     /** What a watcher gets before the changes. */

@@ -4,6 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -52,6 +53,7 @@ final class WatchResponseStream implements FrameSource {
     private long nextBookmark;
     private boolean ended;
     private volatile boolean subscribed;
+    private Executor wakeUps = Runnable::run;
 
     private WatchResponseStream(
             WatchStream stream,
@@ -108,6 +110,11 @@ final class WatchResponseStream implements FrameSource {
         WatchResponseStream watch = new WatchResponseStream(null, frames, false, Duration.ZERO, null);
         watch.fault = fault;
         return watch;
+    }
+
+    /** Lets a pacer decide when the reader learns of changes. Before the stream is read. */
+    void paceBy(BroadcastPacer pacer) {
+        wakeUps = pacer;
     }
 
     @Override
@@ -214,10 +221,10 @@ final class WatchResponseStream implements FrameSource {
             signal();
         } else if (!subscribed) {
             subscribed = true;
-            stream.onReady(() -> {
+            stream.onReady(() -> wakeUps.execute(() -> {
                 subscribed = false;
                 signal();
-            });
+            }));
         }
     }
 

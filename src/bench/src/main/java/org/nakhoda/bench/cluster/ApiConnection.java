@@ -162,7 +162,7 @@ final class ApiConnection {
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
             end(cause.toString());
-            context.close(context.voidPromise());
+            var unused = context.close();
         }
 
         void end(String failure) {

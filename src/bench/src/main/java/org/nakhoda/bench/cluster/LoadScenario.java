@@ -14,6 +14,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.nakhoda.api.networking.NetworkExcerpts;
 import org.nakhoda.api.revocation.IssuedCertificateKind;
 import org.nakhoda.api.revocation.RevocationKind;
 import org.nakhoda.bench.cluster.ClusterProgress.Counts;
@@ -31,16 +32,16 @@ public final class LoadScenario implements AutoCloseable {
 
     /** What the node agent watches across the cluster. */
     private static final List<String> AGENT_WATCHES = List.of(
-            "/api/v1/nodes",
+            "/api/v1/nodes?" + NetworkExcerpts.QUERY,
             "/api/v1/namespaces",
-            "/api/v1/services",
-            "/apis/discovery.k8s.io/v1/endpointslices",
+            "/api/v1/services?" + NetworkExcerpts.QUERY,
+            "/apis/discovery.k8s.io/v1/endpointslices?" + NetworkExcerpts.QUERY,
             "/apis/networking.k8s.io/v1/networkpolicies");
 
     /** Kubernetes does not have these resources. */
     private static final List<String> REVOCATION_WATCHES = List.of(
             RevocationKind.PATH,
-            IssuedCertificateKind.PATH + "?labelSelector=" + IssuedCertificateKind.IN_USE + "%3Dtrue");
+            IssuedCertificateKind.PATH + "?fieldSelector=" + IssuedCertificateKind.IN_USE + "%3Dtrue");
 
     private final LoadWorkload workload;
     private final ApiClients clients;

@@ -39,7 +39,11 @@ final class SimulatedNode {
         api.after(randomPartOf(LEASE_INTERVAL), () -> renewLease(version));
         api.after(randomPartOf(STATUS_INTERVAL), this::reportStatus);
         Stream.concat(
-                        Stream.of(api.follow("/api/v1/pods?fieldSelector=spec.nodeName%3D" + manifests.name(), pods)),
+                        Stream.of(
+                                api.follow("/api/v1/pods?fieldSelector=spec.nodeName%3D" + manifests.name(), pods),
+                                api.follow(
+                                        "/api/v1/nodes?fieldSelector=metadata.name%3D" + manifests.name(),
+                                        ListWatch.DISCARD)),
                         watched.stream().map(path -> api.follow(path, ListWatch.DISCARD)))
                 .toList()
                 .forEach(CompletableFuture::join);

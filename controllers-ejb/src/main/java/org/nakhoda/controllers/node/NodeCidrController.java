@@ -69,7 +69,7 @@ public final class NodeCidrController implements Reconciler<ObjectName> {
             occupied(node);
             return Result.done();
         }
-        for (String other : unrecorded.keySet()) {
+        for (String other : List.copyOf(unrecorded.keySet())) {
             List<String> parts = unrecorded.remove(other);
             if (parts != null) {
                 allocations.forEach(allocation -> allocation.occupied(other, parts));

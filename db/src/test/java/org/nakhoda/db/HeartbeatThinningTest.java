@@ -32,7 +32,7 @@ class HeartbeatThinningTest extends BackupFixture {
     private static final GroupResource NODES = GroupResource.core("nodes");
     private static final WriteOrigin HEARTBEAT = new WriteOrigin("node", "kubelet", WriteOrigin.NO_PARENT, true);
     private static final int NODE_COUNT = 10;
-    private static final int ROUNDS = 400;
+    private static final int ROUNDS = 800;
 
     /** The revision of each change of the first node, and that node as it was then. */
     private final Map<Revision, StoredObject> changes = new LinkedHashMap<>();
@@ -43,7 +43,7 @@ class HeartbeatThinningTest extends BackupFixture {
                 .map(node -> store.commit(new Write.Update(
                         node.key(),
                         node.revision(),
-                        update(node, noise(6_000, round)).document(),
+                        update(node, noise(3_000, round)).document(),
                         HEARTBEAT)))
                 .toList()
                 .forEach(CompletableFuture::join);

@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.nakhoda.api.networking.NetworkExcerpts;
+import org.nakhoda.api.builtin.NetworkExcerpts;
 import org.nakhoda.client.informer.InformerEvent;
 
 /**

@@ -14,7 +14,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import org.nakhoda.api.networking.NetworkExcerpts;
+import org.nakhoda.api.builtin.NetworkExcerpts;
 import org.nakhoda.api.revocation.IssuedCertificateKind;
 import org.nakhoda.api.revocation.RevocationKind;
 import org.nakhoda.bench.cluster.ClusterProgress.Counts;

@@ -23,7 +23,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.nakhoda.api.networking.NetworkExcerpts;
+import org.nakhoda.api.builtin.NetworkExcerpts;
 import org.nakhoda.client.connect.ClientSerialization;
 import org.nakhoda.client.write.ObjectPath;
 

@@ -1,4 +1,4 @@
-package org.nakhoda.api.networking;
+package org.nakhoda.api.builtin;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.nakhoda.api.builtin.BuiltinCatalogue;
 import org.nakhoda.api.catalogue.Conversion;
 import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ResourceType;

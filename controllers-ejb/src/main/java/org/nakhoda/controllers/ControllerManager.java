@@ -14,6 +14,7 @@ import java.util.function.Consumer;
 import org.nakhoda.client.ClusterConnection;
 import org.nakhoda.client.component.LeaderElectedComponent;
 import org.nakhoda.client.informer.Informers;
+import org.nakhoda.client.informer.SharedInformerSource;
 import org.nakhoda.client.reconcile.ControllerRunner;
 import org.nakhoda.client.reconcile.ReconcileObserver;
 import org.nakhoda.controllers.attachment.AttachDetachController;
@@ -221,7 +222,7 @@ public final class ControllerManager implements LeaderElectedComponent {
 
     @GuardedBy("lifecycleLock")
     private void prepareLocked() {
-        Informers shared = new Informers(clientFor(USER), executor, controlPlane.sharedInformers());
+        Informers shared = new Informers(clientFor(USER), executor, SharedInformerSource.of(controlPlane));
         ControllerContext context = new ControllerContext(
                 shared, account -> clientFor(ACCOUNTS + account), executor, clock, observer, config);
         List<ControllerRunner<?>> all = new ArrayList<>();

@@ -10,6 +10,7 @@ import java.util.concurrent.RejectedExecutionException;
 import org.nakhoda.client.ClusterConnection;
 import org.nakhoda.client.component.LeaderElectedComponent;
 import org.nakhoda.client.informer.Informers;
+import org.nakhoda.client.informer.SharedInformerSource;
 import org.nakhoda.config.scheduler.SchedulerConfiguration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -117,7 +118,7 @@ public final class LeaderElectedScheduler implements LeaderElectedComponent {
         @Override
         public void run() {
             try (KubernetesClient client = controlPlane.clientFor(USER);
-                    Informers informers = new Informers(client, executor, controlPlane.sharedInformers())) {
+                    Informers informers = new Informers(client, executor, SharedInformerSource.of(controlPlane))) {
                 instance = new SchedulerInstance(configuration, client, informers, executor, clock);
                 instance.runUntil(() -> stopping);
             } catch (InterruptedException e) {

@@ -1,8 +1,6 @@
 package org.nakhoda.client;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
-import java.util.Optional;
-import org.nakhoda.client.informer.Informers;
 
 /**
  * How the scheduler and the controllers reach the cluster. Inside a master its clients talk to
@@ -28,10 +26,5 @@ public interface ClusterConnection {
      */
     default boolean serving() {
         return leading();
-    }
-
-    /** The informers that the scheduler and the controllers share if they run in one process. They outlive both. */
-    default Optional<Informers> sharedInformers() {
-        return Optional.empty();
     }
 }

@@ -6,7 +6,6 @@ import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
@@ -15,9 +14,10 @@ import org.nakhoda.apiserver.security.authn.UserInfo;
 import org.nakhoda.client.ClusterConnection;
 import org.nakhoda.client.connect.ClientSerialization;
 import org.nakhoda.client.informer.Informers;
+import org.nakhoda.client.informer.SharedInformerSource;
 
 /** Gives the components of this process clients that call the JAX-RS application directly. */
-public final class InVmControlPlane implements ClusterConnection {
+public final class InVmControlPlane implements ClusterConnection, SharedInformerSource {
     private static final String SERVICE_ACCOUNT = "system:serviceaccount:";
 
     private final ApiHandler api;
@@ -67,12 +67,12 @@ public final class InVmControlPlane implements ClusterConnection {
     }
 
     @Override
-    public Optional<Informers> sharedInformers() {
+    public Informers sharedInformers() {
         synchronized (informersLock) {
             if (informers == null) {
                 informers = new Informers(clientFor("system:kube-controller-manager"), executor);
             }
-            return Optional.of(informers);
+            return informers;
         }
     }
 

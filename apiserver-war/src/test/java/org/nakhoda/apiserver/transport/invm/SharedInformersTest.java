@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.apiserver.testing.SharedApiServer;
 import org.nakhoda.client.informer.Informers;
+import org.nakhoda.client.informer.SharedInformerSource;
 
 /** The caches that the scheduler and the controllers of one process have in common. */
 class SharedInformersTest {
@@ -27,7 +28,7 @@ class SharedInformersTest {
     }
 
     private Informers start(KubernetesClient client, BlockingQueue<String> seen) throws Exception {
-        Informers informers = new Informers(client, SharedApiServer.executor(), controlPlane.sharedInformers());
+        Informers informers = new Informers(client, SharedApiServer.executor(), SharedInformerSource.of(controlPlane));
         informers.onChange(Service.class, change -> {
             if (change.latest().getMetadata().getNamespace().equals(namespace)) {
                 seen.add(change.latest().getMetadata().getName());

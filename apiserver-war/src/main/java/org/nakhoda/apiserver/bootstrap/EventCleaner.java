@@ -59,7 +59,7 @@ public final class EventCleaner {
     private final BackgroundLoop loop;
     private final ScheduledExecutorService timer;
 
-    /** The store's revision at each pass of the last hour. A new leader starts counting anew, as etcd's leases do. */
+    /** The store's revision at each cleanup of the last hour. A change of leader resets the time to live, as in etcd. */
     private final NavigableMap<Instant, Revision> revisions = new TreeMap<>();
 
     /** @param executor for tasks that may wait */

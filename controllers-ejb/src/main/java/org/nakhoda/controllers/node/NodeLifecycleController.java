@@ -140,10 +140,10 @@ public final class NodeLifecycleController implements Reconciler<ObjectName> {
             events.normal(node, "NodeNotReady", "Node " + key.name() + " status is now: NodeNotReady");
         }
         Duration recheck = taint(node, conditions, now);
-        if (!NodeConditionAndTaintPlan.ready(conditions).equals(ConditionAccessor.TRUE)) {
+        boolean ready = NodeConditionAndTaintPlan.ready(conditions).equals(ConditionAccessor.TRUE);
+        if (!ready) {
             markPodsNotReady(key.name(), now);
         }
-        boolean ready = NodeConditionAndTaintPlan.ready(conditions).equals(ConditionAccessor.TRUE);
         Instant again = now.plus(recheck);
         nextChecks.put(key, overdue || (!ready && again.isBefore(deadline)) ? again : deadline);
         return Result.done();

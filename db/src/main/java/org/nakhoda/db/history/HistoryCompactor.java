@@ -20,9 +20,8 @@ import org.slf4j.LoggerFactory;
  * Keeps the history within its age and its size. For the writer's thread, between two batches, but for {@link #usage}.
  *
  * <p>A partition is closed when it has a 32nd of the size, however few events that are. The newer half of the size is never
- * trimmed: watches resume from it, and a backup can be restored to any moment in it. The older half loses its heartbeats ({@link HeartbeatThinning}), and
- * is then shared fairly: the accounts
- * that hold most of it lose their oldest events first ({@link FairShareTrimPlan}).
+ * trimmed: watches resume from it, and a backup can be restored to any moment in it. The older half loses its heartbeats
+ * ({@link HeartbeatThinning}), and is then shared fairly: the accounts that hold most of it lose their oldest events first ({@link FairShareTrimPlan}).
  */
 public final class HistoryCompactor {
     private static final Logger LOG = LoggerFactory.getLogger(HistoryCompactor.class);

@@ -8,7 +8,6 @@ import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -23,9 +22,6 @@ import org.nakhoda.client.informer.InformerEvent;
 public final class NodeSummaries {
     public static final String ZONE = "topology.kubernetes.io/zone";
     public static final String EXCLUDED_FROM_BALANCERS = "node.kubernetes.io/exclude-from-external-load-balancers";
-
-    private static final Set<String> LABELS = NetworkExcerpts.NODE_LABELS;
-    private static final Set<String> CONDITIONS = NetworkExcerpts.NODE_CONDITIONS;
 
     private final Map<String, Node> summaries = new ConcurrentHashMap<>();
     private final List<Consumer<InformerEvent<Node>>> handlers = new CopyOnWriteArrayList<>();
@@ -67,8 +63,8 @@ public final class NodeSummaries {
             summary.getStatus().setAddresses(node.getStatus().getAddresses());
             summary.getStatus()
                     .setConditions(node.getStatus().getConditions().stream()
-                            .filter(condition ->
-                                    condition.getType() != null && CONDITIONS.contains(condition.getType()))
+                            .filter(condition -> condition.getType() != null
+                                    && NetworkExcerpts.NODE_CONDITIONS.contains(condition.getType()))
                             .filter(condition -> "True".equals(condition.getStatus()))
                             .map(NodeSummaries::summary)
                             .toList());
@@ -83,7 +79,7 @@ public final class NodeSummaries {
         summary.setCreationTimestamp(metadata.getCreationTimestamp());
         summary.setDeletionTimestamp(metadata.getDeletionTimestamp());
         if (metadata.getLabels() != null) {
-            summary.setLabels(LABELS.stream()
+            summary.setLabels(NetworkExcerpts.NODE_LABELS.stream()
                     .filter(label -> metadata.getLabels().get(label) != null)
                     .collect(Collectors.toUnmodifiableMap(label -> label, metadata.getLabels()::get)));
         }

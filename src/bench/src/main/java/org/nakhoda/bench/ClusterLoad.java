@@ -110,7 +110,7 @@ public final class ClusterLoad {
                 stats.watchBytes());
     }
 
-    /** Memory and disk are as at the end of the phase. The other figures are for the phase alone. */
+    /** Memory and disk are as at the end of the phase. The other results are for the phase alone. */
     private void report(String phase) throws IOException {
         Sample now = sample();
         System.out.printf(

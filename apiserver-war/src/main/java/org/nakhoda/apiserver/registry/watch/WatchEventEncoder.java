@@ -32,7 +32,7 @@ final class WatchEventEncoder {
         this.selection = selection;
     }
 
-    /** Empty for a kind with a conversion: its watch must also end, at any object's change, when the kind is declared anew. */
+    /** Empty for a kind with a conversion: its watch must also end, at any object's change, when the kind's definition changes. */
     Optional<FieldValue> indexedValue() {
         return type.conversion() == null ? selection.indexedValue() : Optional.empty();
     }

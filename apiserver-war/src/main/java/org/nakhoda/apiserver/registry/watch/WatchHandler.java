@@ -20,6 +20,7 @@ import org.nakhoda.apiserver.request.RequestInfo;
 import org.nakhoda.apiserver.request.representation.NegotiatedRepresentation;
 import org.nakhoda.apiserver.request.representation.StoredToServedConverter;
 import org.nakhoda.apiserver.request.representation.WatchEventWriter;
+import org.nakhoda.apiserver.security.authn.UserInfo;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.CompactedException;
 import org.nakhoda.db.store.FieldValue;
@@ -65,7 +66,7 @@ public final class WatchHandler {
 
     /** Whether this is a node's watch of something that all nodes watch. */
     private static boolean isBroadcast(ApiRequest request, RequestInfo target, WatchEventEncoder frames) {
-        return request.caller().groups().contains("system:nodes")
+        return request.caller().groups().contains(UserInfo.GROUP_NODES)
                 && target.namespace().isEmpty()
                 && frames.indexedValue().isEmpty();
     }

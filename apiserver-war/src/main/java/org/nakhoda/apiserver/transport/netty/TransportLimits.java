@@ -14,7 +14,7 @@ import java.time.Duration;
  */
 public record TransportLimits(int connections, int requests, int tunnels, Room idle, Room arriving, Room unread) {
     public static final TransportLimits DEFAULT = new TransportLimits(
-            // a node agent has about ten, and each keeps some 40 KB
+            // one for each 128 KiB of heap; a node agent has about ten
             (int) Math.max(20_000, Math.min(100_000, Runtime.getRuntime().maxMemory() >> 17)),
             100_000,
             2_000,

@@ -88,7 +88,10 @@ public final class NodeLifecycleController implements Reconciler<ObjectName> {
         }
         ObjectName node = ObjectName.clusterScoped(lease.name());
         if (change.isDeletion()) {
-            renewals.remove(node);
+            // while the node exists, its last renewal still counts
+            if (nodes.get(node).isEmpty()) {
+                renewals.remove(node);
+            }
         } else if (!change.before()
                 .map(NodeLifecycleController::renewTime)
                 .equals(change.after().map(NodeLifecycleController::renewTime))) {
@@ -119,6 +122,7 @@ public final class NodeLifecycleController implements Reconciler<ObjectName> {
         Optional<Node> found = nodes.get(key);
         if (found.isEmpty()) {
             heartbeats.remove(key);
+            renewals.remove(key);
             nextChecks.remove(key);
             return Result.done();
         }

@@ -3,8 +3,11 @@ package org.nakhoda.controllers.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.NodeBuilder;
+import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
+import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.controllers.LaggingApiServer;
 import org.nakhoda.controllers.context.ControllerContext;
@@ -57,6 +60,30 @@ class NodeLifecycleControllerTest {
         assertThat(readyAfter(Duration.ofSeconds(30))).isEqualTo("True");
 
         heartbeat();
+        assertThat(readyAfter(NodeLifecycleController.GRACE.minusSeconds(1))).isEqualTo("True");
+        assertThat(readyAfter(Duration.ofSeconds(1))).isEqualTo("Unknown");
+    }
+
+    @Test
+    void theLastRenewalCountsAfterTheLeaseIsDeleted() {
+        heartbeat();
+        api.start(controller.runner());
+        assertThat(readyAfter(Duration.ofSeconds(30))).isEqualTo("True");
+        Lease lease = new LeaseBuilder()
+                .withNewMetadata()
+                .withNamespace("kube-node-lease")
+                .withName("one")
+                .withUid("lease")
+                .endMetadata()
+                .withNewSpec()
+                .withRenewTime(now.atZone(ZoneOffset.UTC))
+                .endSpec()
+                .build();
+        api.put(lease);
+        api.catchUp();
+        api.remove("/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/one");
+        api.catchUp();
+
         assertThat(readyAfter(NodeLifecycleController.GRACE.minusSeconds(1))).isEqualTo("True");
         assertThat(readyAfter(Duration.ofSeconds(1))).isEqualTo("Unknown");
     }

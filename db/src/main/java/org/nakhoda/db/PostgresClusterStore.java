@@ -368,6 +368,11 @@ final class PostgresClusterStore implements ClusterStore, RoleSwitchableStore {
     }
 
     @Override
+    public boolean isInMemory(Revision after) {
+        return feed.isInMemory(after);
+    }
+
+    @Override
     public HistoryReader past() {
         return pastReaders.open(feed.state());
     }

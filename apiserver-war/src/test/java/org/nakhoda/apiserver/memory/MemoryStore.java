@@ -300,6 +300,13 @@ public class MemoryStore implements ClusterStore {
 
     /** Who follows waits for what the leader has; without a leader nobody knows. */
     @Override
+    public boolean isInMemory(Revision after) {
+        synchronized (lock) {
+            return after.value() >= oldestListed;
+        }
+    }
+
+    @Override
     public void awaitCurrent() {
         Revision newest = others.stream()
                 .filter(store -> store.epoch.isPresent())

@@ -9,6 +9,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.apiserver.request.ApiResponse.FrameSource;
 import tools.jackson.databind.JsonNode;
@@ -16,10 +17,16 @@ import tools.jackson.databind.JsonNode;
 /** Reads a watch event by event, waiting for each as a client would. */
 public final class WatchReader implements AutoCloseable {
     private final FrameSource source;
+    private final UnaryOperator<byte[]> decoding;
     private final Deque<JsonNode> read = new ArrayDeque<>();
 
     public WatchReader(FrameSource source) {
+        this(source, piece -> piece);
+    }
+
+    public WatchReader(FrameSource source, UnaryOperator<byte[]> decoding) {
         this.source = source;
+        this.decoding = decoding;
     }
 
     /** The next event, or null if the watch has ended. */
@@ -27,7 +34,7 @@ public final class WatchReader implements AutoCloseable {
         while (read.isEmpty()) {
             byte[] piece = source.poll();
             if (piece != null) {
-                for (String line : new String(piece, StandardCharsets.UTF_8).split("\n")) {
+                for (String line : new String(decoding.apply(piece), StandardCharsets.UTF_8).split("\n")) {
                     read.add(Json.parse(line));
                 }
             } else if (source.ended()) {

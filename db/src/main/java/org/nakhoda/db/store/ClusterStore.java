@@ -55,6 +55,11 @@ public interface ClusterStore extends AutoCloseable {
         return watch(resource, namespace, after);
     }
 
+    /** Whether a watch that begins after this revision would not have to ask the database. */
+    default boolean isInMemory(Revision after) {
+        return true;
+    }
+
     /**
      * Waits until readers here see everything that had been acknowledged anywhere before the call: what makes a read
      * linearizable. As good as free where it leads.

@@ -283,6 +283,13 @@ public final class WatchCache implements AutoCloseable {
         }
     }
 
+    /** Whether memory has every change after this revision. */
+    public boolean isInMemory(Revision after) {
+        synchronized (lock) {
+            return !ring.floor().isAfter(after);
+        }
+    }
+
     /** The history is gone up to here. */
     public Revision compactedTo() {
         return compactedTo;

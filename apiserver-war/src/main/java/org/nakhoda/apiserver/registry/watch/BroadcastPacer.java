@@ -2,10 +2,11 @@ package org.nakhoda.apiserver.registry.watch;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Queue;
+import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -15,37 +16,36 @@ import java.util.concurrent.TimeUnit;
  * Wakes the watches that every node holds a few at a time. A change would otherwise cost one write to each node's socket at once, and keep
  * the event loops from all requests meanwhile. While a watch waits for its turn, later changes join its next write.
  */
-final class BroadcastPacer implements Executor {
+final class BroadcastPacer {
     private static final Duration TICK = Duration.ofMillis(10);
 
-    /** Clusters up to this size notice no delay. */
-    private static final int LEAST_PER_TICK = 25;
-
-    /** Under constant changes, a watch has its turn after about this many ticks. */
-    private static final int TICKS_PER_ROUND = 80;
+    /** 2,000 nodes a second on two processors, which is about a tenth of their time. */
+    private static final int NODES_PER_TICK =
+            10 * Math.min(8, Math.max(2, Runtime.getRuntime().availableProcessors()));
 
     private final ScheduledExecutorService timer;
     private final Object lock = new Object();
 
+    /** By node, in the order of their turns. All watches of a node have their turn together, and so share a write. */
     @GuardedBy("lock")
-    private final Queue<Runnable> waiting = new ArrayDeque<>();
+    private final Map<String, List<Runnable>> waiting = new LinkedHashMap<>();
 
     @GuardedBy("lock")
     private boolean ticking;
 
     @GuardedBy("lock")
-    private int perTick = LEAST_PER_TICK;
-
-    @GuardedBy("lock")
-    private int leftInTick = LEAST_PER_TICK;
+    private int leftInTick = NODES_PER_TICK;
 
     BroadcastPacer(ScheduledExecutorService timer) {
         this.timer = timer;
     }
 
-    /** @param signal does not block */
-    @Override
-    public void execute(Runnable signal) {
+    /** Runs signals, which do not block, in the node's turn. */
+    Executor forNode(String node) {
+        return signal -> execute(node, signal);
+    }
+
+    private void execute(String node, Runnable signal) {
         boolean now;
         boolean firstTick;
         synchronized (lock) {
@@ -53,7 +53,7 @@ final class BroadcastPacer implements Executor {
             if (now) {
                 leftInTick--;
             } else {
-                waiting.add(signal);
+                waiting.computeIfAbsent(node, name -> new ArrayList<>(2)).add(signal);
             }
             firstTick = !ticking;
             ticking = true;
@@ -69,12 +69,11 @@ final class BroadcastPacer implements Executor {
     private void tick() {
         List<Runnable> due = new ArrayList<>();
         synchronized (lock) {
-            // the rate does not fall as the queue shrinks, or the end of a round would take longest
-            perTick = waiting.isEmpty() ? LEAST_PER_TICK : Math.max(perTick, waiting.size() / TICKS_PER_ROUND);
-            while (due.size() < perTick && !waiting.isEmpty()) {
-                due.add(waiting.remove());
+            Iterator<List<Runnable>> nodes = waiting.values().iterator();
+            for (leftInTick = NODES_PER_TICK; leftInTick > 0 && nodes.hasNext(); leftInTick--) {
+                due.addAll(nodes.next());
+                nodes.remove();
             }
-            leftInTick = perTick - due.size();
             ticking = !due.isEmpty();
         }
         if (!due.isEmpty()) {

@@ -2,6 +2,7 @@ package org.nakhoda.apiserver.registry.watch;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +17,7 @@ import org.nakhoda.api.status.StatusCause;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.ApiResponse.Body;
+import org.nakhoda.apiserver.request.ApiResponse.FrameSource;
 import org.nakhoda.apiserver.request.RequestInfo;
 import org.nakhoda.apiserver.request.representation.NegotiatedRepresentation;
 import org.nakhoda.apiserver.request.representation.StoredToServedConverter;
@@ -36,6 +38,7 @@ public final class WatchHandler {
     private final ClusterStore store;
     private final ReadBarrier barrier;
     private final BroadcastPacer pacer;
+    private final Map<ResourceType, WatchBroadcast> broadcasts = new HashMap<>();
     private final ScheduledExecutorService timer;
 
     /** @param timer runs the short reminders of all watches */
@@ -57,11 +60,31 @@ public final class WatchHandler {
         boolean bookmarks = request.flag("allowWatchBookmarks");
         InitialEvents initial = initialEvents(request, asked);
         WatchEventEncoder frames = new WatchEventEncoder(type, writer, selection, guard);
+        if (initial == InitialEvents.NONE && asked.isPresent() && isCheaperToList(request, frames, asked.get())) {
+            WatchResponseStream expired =
+                    WatchResponseStream.failed(frames, RequestedResourceVersion.expired(asked.get()));
+            return new ApiResponse(200, Map.of(), new Body.Frames(writer.contentType(), expired));
+        }
         WatchResponseStream watch = open(target, type, asked, initial, bookmarks, frames, guard, timeout(request));
         if (isBroadcast(request, target, frames)) {
-            watch.paceBy(pacer);
+            watch.paceBy(pacer.forNode(request.caller().name()));
+            Optional<WatchBroadcast.Reader> reader =
+                    isShareable(request, type, selection) ? newReader(type, frames) : Optional.empty();
+            if (reader.isPresent()) {
+                FrameSource shared = new BroadcastWatchResponse(watch, reader.get());
+                return new ApiResponse(
+                        200, Map.of("Content-Encoding", "gzip"), new Body.Frames(writer.contentType(), shared));
+            }
         }
         return new ApiResponse(200, Map.of(), new Body.Frames(writer.contentType(), watch));
+    }
+
+    /** To find its own changes in the history, each node would read those of all nodes. After a restart, all nodes come at once. */
+    private boolean isCheaperToList(ApiRequest request, WatchEventEncoder frames, Revision after) {
+        return request.caller().groups().contains(UserInfo.GROUP_NODES)
+                && frames.indexedValue().isPresent()
+                && after.value() != 0
+                && !store.isInMemory(after);
     }
 
     /** Whether this is a node's watch of something that all nodes watch. */
@@ -69,6 +92,35 @@ public final class WatchHandler {
         return request.caller().groups().contains(UserInfo.GROUP_NODES)
                 && target.namespace().isEmpty()
                 && frames.indexedValue().isEmpty();
+    }
+
+    /** Whether the response is the same for all nodes, and the client takes it compressed. */
+    private static boolean isShareable(ApiRequest request, ResourceType type, RequestSelectors selection) {
+        return type.conversion() != null
+                && type.conversion().isExcerpt()
+                && selection.everything()
+                && request.header("accept").equals(Optional.of(ApiResponse.JSON))
+                && request.header("accept-encoding").equals(Optional.of("gzip"))
+                && request.header("upgrade").isEmpty();
+    }
+
+    /** Empty if the store is closing or was just reset. */
+    private Optional<WatchBroadcast.Reader> newReader(ResourceType type, WatchEventEncoder frames) {
+        synchronized (broadcasts) {
+            Optional<WatchBroadcast.Reader> reader =
+                    Optional.ofNullable(broadcasts.get(type)).flatMap(WatchBroadcast::newReader);
+            if (reader.isPresent()) {
+                return reader;
+            }
+            Revision now = store.revision();
+            try {
+                broadcasts.put(
+                        type, new WatchBroadcast(store.watch(type.storageResource(), "", now), now, frames, timer));
+            } catch (CompactedException e) {
+                return Optional.empty();
+            }
+            return broadcasts.get(type).newReader();
+        }
     }
 
     /** What a watcher gets before the changes. */
@@ -116,7 +168,7 @@ public final class WatchHandler {
             }
             Revision from = asked.filter(r -> r.value() != 0).orElse(now);
             WatchStream stream = subscribe(resource, target.namespace(), frames, from);
-            return WatchResponseStream.changes(stream, frames, bookmarks, timeout, timer);
+            return WatchResponseStream.changes(from, stream, frames, bookmarks, timeout, timer);
         } catch (CompactedException e) {
             return WatchResponseStream.failed(frames, ApiException.of(Reason.EXPIRED, e.getMessage()));
         }

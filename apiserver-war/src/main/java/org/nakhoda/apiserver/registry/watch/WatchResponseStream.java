@@ -4,6 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -33,13 +34,13 @@ final class WatchResponseStream implements FrameSource {
     /** So many objects are looked at for one piece, selected or not: the caller's thread has other watches, too. */
     private static final int BATCH = 256;
 
-    private final WatchStream stream;
     private final WatchEventEncoder frames;
     private final boolean bookmarks;
     private final long deadline;
     private final List<Future<?>> reminders;
     private final AtomicReference<Runnable> waiting = new AtomicReference<>();
 
+    private volatile WatchStream stream;
     private List<StoredObject> initial;
     private int sent;
 
@@ -52,6 +53,10 @@ final class WatchResponseStream implements FrameSource {
     private Revision reached;
     private long nextBookmark;
     private boolean ended;
+
+    /** Whether the last piece was full, so that the next one need not wait for a turn. */
+    private boolean behind;
+
     private volatile boolean subscribed;
     private Executor wakeUps = Runnable::run;
 
@@ -81,12 +86,15 @@ final class WatchResponseStream implements FrameSource {
 
     /** Changes only. */
     static WatchResponseStream changes(
+            Revision after,
             WatchStream stream,
             WatchEventEncoder frames,
             boolean bookmarks,
             Duration timeout,
             ScheduledExecutorService timer) {
-        return new WatchResponseStream(stream, frames, bookmarks, timeout, timer);
+        WatchResponseStream watch = new WatchResponseStream(stream, frames, bookmarks, timeout, timer);
+        watch.reached = after;
+        return watch;
     }
 
     /** The listed objects, then the changes that came after them. */
@@ -113,8 +121,23 @@ final class WatchResponseStream implements FrameSource {
     }
 
     /** Lets a pacer decide when the reader learns of changes. Before the stream is read. */
-    void paceBy(BroadcastPacer pacer) {
+    void paceBy(Executor pacer) {
         wakeUps = pacer;
+    }
+
+    /** The revision up to which all has been polled, and nothing after it. Empty within the initial events and within a batch. */
+    Optional<Revision> position() {
+        return stream == null || batch != null || !initial.isEmpty() || markDue
+                ? Optional.empty()
+                : Optional.of(reached);
+    }
+
+    /** Replaces the source of changes with one that begins after {@link #position}. */
+    void continueWith(WatchStream next) {
+        WatchStream previous = stream;
+        stream = next;
+        subscribed = false;
+        previous.close();
     }
 
     @Override
@@ -132,6 +155,7 @@ final class WatchResponseStream implements FrameSource {
             frames.error(fault, out);
             ended = true;
         }
+        behind = out.size() >= PIECE_BYTES;
         return out.size() == 0 ? null : out.toByteArray();
     }
 
@@ -217,7 +241,7 @@ final class WatchResponseStream implements FrameSource {
     @Override
     public void onReady(Runnable signal) {
         waiting.set(signal);
-        if (ended || batch != null || sent < initial.size() || markDue || System.nanoTime() - deadline >= 0) {
+        if (ended || behind || batch != null || sent < initial.size() || markDue || System.nanoTime() - deadline >= 0) {
             signal();
         } else if (!subscribed) {
             subscribed = true;

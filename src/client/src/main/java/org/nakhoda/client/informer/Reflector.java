@@ -20,6 +20,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.zip.DataFormatException;
+import org.nakhoda.api.builtin.NetworkExcerpts;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.retry.Backoff;
 import org.nakhoda.client.queue.DelayScheduler;
@@ -41,6 +43,8 @@ import tools.jackson.core.JacksonException;
 final class Reflector {
     private static final Logger LOG = LoggerFactory.getLogger(Reflector.class);
     private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(30));
+    private static final String GZIP = "gzip";
+
     /** So many failures in a row are no hiccup. */
     private static final int TROUBLE = 3;
 
@@ -267,19 +271,23 @@ final class Reflector {
         }
         Stream lines = new Stream();
         String query = "watch=true&allowWatchBookmarks=true&resourceVersion=" + version;
+        HttpRequest.Builder request = request(query, collection.watchType()).forStreaming();
+        if (collection.query().contains(NetworkExcerpts.QUERY)) {
+            // the server compresses these once for all nodes
+            request.header("Accept-Encoding", GZIP);
+        }
         client.getHttpClient()
-                .consumeBytes(
-                        request(query, collection.watchType()).forStreaming().build(), (chunks, body) -> {
-                            // chunks arrive one after the other: the next one is asked for when these have been dealt
-                            // with
-                            serially(() -> {
-                                if (lines.take(chunks)) {
-                                    body.consume();
-                                } else {
-                                    body.cancel();
-                                }
-                            });
-                        })
+                .consumeBytes(request.build(), (chunks, body) -> {
+                    // chunks arrive one after the other: the next one is asked for when these have been dealt
+                    // with
+                    serially(() -> {
+                        if (lines.take(chunks)) {
+                            body.consume();
+                        } else {
+                            body.cancel();
+                        }
+                    });
+                })
                 .whenComplete((response, failure) -> serially(() -> opened(response, failure, lines)));
     }
 
@@ -307,6 +315,9 @@ final class Reflector {
             stream = response.body();
         } finally {
             stateLock.unlock();
+        }
+        if (response.headers("Content-Encoding").contains(GZIP)) {
+            lines.gzip = new GzipStreamDecoder();
         }
         response.body().done().whenComplete((nothing, end) -> serially(() -> ended(lines)));
         response.body().consume();
@@ -379,6 +390,9 @@ final class Reflector {
     /** Puts the chunks of one watch together to lines, one event each. */
     private final class Stream {
         private final ByteArrayOutputStream line = new ByteArrayOutputStream();
+        /** Null if the response is not compressed. */
+        private GzipStreamDecoder gzip;
+
         private boolean expired;
         private boolean any;
         private boolean silent;
@@ -389,6 +403,12 @@ final class Reflector {
             for (ByteBuffer chunk : chunks) {
                 byte[] bytes = new byte[chunk.remaining()];
                 chunk.get(bytes);
+                try {
+                    bytes = gzip == null ? bytes : gzip.decode(bytes);
+                } catch (DataFormatException e) {
+                    LOG.warn("Failed to decompress the watch of {}: {}", collection.path(), e.getMessage());
+                    return false;
+                }
                 int from = 0;
                 for (int i = 0; i < bytes.length; i++) {
                     if (bytes[i] == '\n') {

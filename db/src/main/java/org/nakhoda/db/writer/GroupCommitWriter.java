@@ -77,6 +77,7 @@ public final class GroupCommitWriter implements AutoCloseable {
     private final Thread thread;
     private final CommitObserver observer;
     private final CapacityGuard capacity;
+    private final CommitDelay delay = new CommitDelay();
 
     private final Object phaseLock = new Object();
 
@@ -236,6 +237,12 @@ public final class GroupCommitWriter implements AutoCloseable {
         PendingWrite first =
                 queue.poll(journal.rewritingPause().orElse(CHORES_INTERVAL).toNanos(), TimeUnit.NANOSECONDS);
         if (first != null) {
+            try {
+                delay.await(() -> 1 + queue.size());
+            } catch (InterruptedException e) {
+                refuse(first);
+                throw e;
+            }
             List<PendingWrite> batch = batchFrom(first);
             if (connected()) {
                 commit(capacity.admit(batch, feed.state()), true);

@@ -30,6 +30,10 @@ final class MasterLivenessCheck implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(MasterLivenessCheck.class);
     private static final Duration BOOT_TIMEOUT = Duration.ofMinutes(4);
     private static final Duration SILENCE_TIMEOUT = Duration.ofMinutes(1);
+
+    /** A restart makes an overload worse, for every client then connects again. But a master may also spin without end. */
+    private static final Duration BUSY_SILENCE_TIMEOUT = Duration.ofMinutes(10);
+
     private static final Duration DUMP_TIME = Duration.ofSeconds(1);
     private static final Duration BOOT_POLL = Duration.ofMillis(250);
 
@@ -81,6 +85,7 @@ final class MasterLivenessCheck implements Runnable {
     private void watch(ProcessRef master) throws InterruptedException {
         boolean lowered = false;
         LivenessTimer signs = new LivenessTimer(now(), master.worked());
+        Duration answered = now();
         boolean serving = false;
         while (master.alive()) {
             LauncherApiClient api = probe.get();
@@ -89,6 +94,7 @@ final class MasterLivenessCheck implements Runnable {
             }
             if (!serving && ask(api, "/readyz").ok()) {
                 serving = true;
+                answered = now();
                 LOG.info("Master is ready");
                 if (lowered) {
                     changePriority(master, false);
@@ -96,8 +102,9 @@ final class MasterLivenessCheck implements Runnable {
             }
             boolean lives = (serving || Files.isDirectory(masters)) && lives(api);
             if (lives) {
-                signs.answered(now());
-            } else if (!serving) {
+                answered = now();
+                signs.answered(answered);
+            } else if (!serving || now().minus(answered).compareTo(BUSY_SILENCE_TIMEOUT) < 0) {
                 signs.worked(now(), master.worked());
             }
             Duration silence = signs.silence(now());
@@ -106,7 +113,7 @@ final class MasterLivenessCheck implements Runnable {
                         "Master (process {}) has not responded for {} s, killing it; a thread dump is at"
                                 + " the end of its log",
                         master.pid(),
-                        silence.toSeconds());
+                        now().minus(answered).toSeconds());
                 master.dumpThreads();
                 Thread.sleep(DUMP_TIME.toMillis());
                 master.stop(Duration.ofSeconds(20));

@@ -137,7 +137,10 @@ final class NodeAgent implements AutoCloseable {
 
         PodStatusWriter writer = opened(new PodStatusWriter(client, executor));
         PodStatusSink statuses = new MirrorPodStatusSink(client, writer, podInformer, () -> own(nodes), executor);
-        ApiReferencedObjects objects = new ApiReferencedObjects(client, services, () -> allocatable(own(nodes)), clock);
+        ApiReferencedObjects objects =
+                new ApiReferencedObjects(client, services, () -> allocatable(own(nodes)), () -> own(nodes), clock);
+        podInformer.onChange(
+                change -> objects.podChanged(change.latest().getMetadata().getNamespace()));
 
         AgentContext around = new AgentContext(
                 settings,

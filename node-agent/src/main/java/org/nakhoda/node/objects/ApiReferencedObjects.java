@@ -1,6 +1,7 @@
 package org.nakhoda.node.objects;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -30,10 +31,12 @@ import org.nakhoda.node.runtime.PodIdentity;
 
 /**
  * Reads the objects that pods refer to from the API server. What it answered serves for a second more, so that a node full of pods which
- * share a config map does not ask for each; a service account's token serves for most of its life.
+ * share a config map does not ask for each. In a large cluster, ConfigMaps and Secrets serve for as long as the Node's TTL annotation says;
+ * a service account's token serves for most of its life.
  */
 public final class ApiReferencedObjects implements ReferencedObjects {
     private static final Duration FRESH = Duration.ofSeconds(1);
+    private static final String TTL_ANNOTATION = "node.alpha.kubernetes.io/ttl";
     private static final Duration LONGEST_USE = Duration.ofHours(24);
 
     private static final ObjectName API_SERVICE = new ObjectName("default", "kubernetes");
@@ -42,12 +45,13 @@ public final class ApiReferencedObjects implements ReferencedObjects {
     private final Lister<Service> services;
     private final Supplier<Map<String, Quantity>> allocatable;
     private final InstantSource clock;
+    private final Supplier<Optional<Node>> node;
     private final Map<Key, CachedObject> answers = new ConcurrentHashMap<>();
     private final Map<TokenKey, Token> tokens = new ConcurrentHashMap<>();
 
     private record Key(Class<?> kind, String namespace, String name) {}
 
-    private record CachedObject(Optional<?> object, Instant at) {}
+    private record CachedObject(Optional<?> object, Instant expires) {}
 
     private record TokenKey(PodIdentity pod, String account, String audience, long seconds) {}
 
@@ -58,7 +62,9 @@ public final class ApiReferencedObjects implements ReferencedObjects {
             KubernetesClient client,
             Lister<Service> services,
             Supplier<Map<String, Quantity>> allocatable,
+            Supplier<Optional<Node>> node,
             InstantSource clock) {
+        this.node = node;
         this.client = client;
         this.services = services;
         this.allocatable = allocatable;
@@ -113,12 +119,30 @@ public final class ApiReferencedObjects implements ReferencedObjects {
     private <T> Optional<T> recent(Key key, Supplier<Optional<T>> ask) {
         Instant now = clock.instant();
         CachedObject response = answers.get(key);
-        if (response == null || response.at.plus(FRESH).isBefore(now)) {
-            answers.values().removeIf(old -> old.at.plus(FRESH).isBefore(now));
-            response = new CachedObject(ask.get(), now);
+        if (response == null || response.expires.isBefore(now)) {
+            answers.values().removeIf(old -> old.expires.isBefore(now));
+            Optional<T> found = ask.get();
+            boolean mounted = key.kind == ConfigMap.class || key.kind == Secret.class;
+            response = new CachedObject(found, now.plus(mounted && found.isPresent() ? ttl() : FRESH));
             answers.put(key, response);
         }
         return (Optional<T>) response.object;
+    }
+
+    private Duration ttl() {
+        return node.get()
+                .map(own -> own.getMetadata().getAnnotations().get(TTL_ANNOTATION))
+                .filter(seconds -> seconds.matches("[1-9][0-9]{0,3}"))
+                .map(seconds -> Duration.ofSeconds(Long.parseLong(seconds)))
+                .orElse(FRESH);
+    }
+
+    /** A new or changed pod gets current objects, as with the kubelet's cache. */
+    public void podChanged(String namespace) {
+        Instant soon = clock.instant().plus(FRESH);
+        answers.entrySet()
+                .removeIf(answer -> answer.getKey().namespace.equals(namespace)
+                        && answer.getValue().expires.isAfter(soon));
     }
 
     @Override

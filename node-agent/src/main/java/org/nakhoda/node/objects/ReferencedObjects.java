@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.nakhoda.node.runtime.PodIdentity;
 
 /**
- * Reads the objects that pods refer to. Answers may be a second old. Every method throws
+ * Reads the objects that pods refer to. Answers may be a second old, and ConfigMaps and Secrets as old as the Node's TTL annotation allows. Every method throws
  * {@link io.fabric8.kubernetes.client.KubernetesClientException} if the API server cannot be asked.
  */
 public interface ReferencedObjects {

@@ -25,6 +25,7 @@ import org.nakhoda.client.reconcile.ControllerRunner;
 import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
+import org.nakhoda.client.write.ObjectWriter;
 import org.nakhoda.client.write.StatusEquality;
 import org.nakhoda.controllers.context.ControllerContext;
 import org.nakhoda.controllers.pod.ControllerRefManager;
@@ -234,8 +235,9 @@ public final class DeploymentController implements Reconciler<ObjectName> {
                 .map(DeploymentStatusCalculator::former)
                 .orElseGet(DeploymentStatus::new);
         if (!StatusEquality.areEqual(client, status, stored)) {
-            client.resource(new DeploymentBuilder(deployment).withStatus(status).build())
-                    .updateStatus();
+            new ObjectWriter(client)
+                    .updateStatus(
+                            new DeploymentBuilder(deployment).withStatus(status).build());
         }
         Instant now = clock.instant();
         return DeploymentStatusCalculator.checkAt(deployment, status)

@@ -44,8 +44,9 @@ final class RevisionAnnotations {
     }
 
     static long number(HasMetadata object, String annotation, long otherwise) {
+        String text = annotations(object).get(annotation);
         try {
-            return Long.parseLong(annotations(object).getOrDefault(annotation, ""));
+            return text == null ? otherwise : Long.parseLong(text);
         } catch (NumberFormatException e) {
             return otherwise;
         }

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.informer.Informers;
 import org.nakhoda.client.informer.Lister;
@@ -51,11 +52,22 @@ public final class TaintEvictionController implements Reconciler<ObjectName> {
                                         context.clock())))
                 .fedBy(KeySource.of(pods))
                 .fedBy(KeySource.of(
-                        nodes, node -> pods
-                                .indexed(Informers.BY_NODE, node.getMetadata().getName())
-                                .stream()
-                                .map(ObjectName::of)))
+                        nodes,
+                        node -> !evicts(node)
+                                ? Stream.empty()
+                                : pods
+                                        .indexed(
+                                                Informers.BY_NODE,
+                                                node.getMetadata().getName())
+                                        .stream()
+                                        .map(ObjectName::of)))
                 .build();
+    }
+
+    private static boolean evicts(Node node) {
+        return node.getSpec() != null
+                && node.getSpec().getTaints().stream()
+                        .anyMatch(taint -> NodeConditionAndTaintPlan.NO_EXECUTE.equals(taint.getEffect()));
     }
 
     @Override

@@ -11,6 +11,7 @@ import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
 import org.nakhoda.client.event.EventRecorder;
 import org.nakhoda.client.meta.OwnerReferences;
+import org.nakhoda.client.write.ObjectWriter;
 import org.nakhoda.client.write.UidPreconditionDelete;
 import org.nakhoda.client.write.WriteErrors;
 
@@ -44,17 +45,16 @@ public final class PodControl {
      * Creates a pod from the owner's template.
      *
      * @param finish the last touches, such as a fixed name
+     * @return the pod as it was sent, with its name
      * @throws KubernetesClientException if it is refused; the owner has an event about it then
      */
     public Pod create(HasMetadata owner, PodTemplateSpec template, UnaryOperator<Pod> finish) {
         Pod wanted = finish.apply(fromTemplate(owner, template));
         try {
-            Pod created = client.resource(wanted).create();
-            events.normal(
-                    owner,
-                    "SuccessfulCreate",
-                    "Created pod: " + created.getMetadata().getName());
-            return created;
+            String name = new ObjectWriter(client).create(wanted);
+            wanted.getMetadata().setName(name);
+            events.normal(owner, "SuccessfulCreate", "Created pod: " + name);
+            return wanted;
         } catch (KubernetesClientException e) {
             if (!WriteErrors.isNamespaceTerminating(e)) {
                 events.warning(owner, "FailedCreate", "Error creating: " + reason(e));

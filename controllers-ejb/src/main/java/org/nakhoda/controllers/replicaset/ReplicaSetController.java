@@ -21,6 +21,7 @@ import org.nakhoda.client.reconcile.ControllerRunner;
 import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
+import org.nakhoda.client.write.ObjectWriter;
 import org.nakhoda.client.write.StatusEquality;
 import org.nakhoda.controllers.context.ControllerContext;
 import org.nakhoda.controllers.pod.ControllerRefManager;
@@ -175,7 +176,7 @@ public final class ReplicaSetController<T extends HasMetadata> implements Reconc
         T next = kind.fromSet()
                 .apply(new ReplicaSetBuilder(set).withStatus(status).build());
         if (!StatusEquality.areEqual(client, kind.toSet().apply(next).getStatus(), set.getStatus())) {
-            client.resource(next).updateStatus();
+            new ObjectWriter(client).updateStatus(next);
         }
     }
 }

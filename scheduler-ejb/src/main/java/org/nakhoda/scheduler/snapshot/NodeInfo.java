@@ -28,6 +28,9 @@ public final class NodeInfo {
 
     private int oldestCount;
 
+    /** Made at the first count. */
+    private LabelBloomFilter podLabels;
+
     private record Count(PodSelector of, int pods) {}
 
     NodeInfo(NodeAttributes facts, Collection<PodInfo> pods) {
@@ -111,6 +114,14 @@ public final class NodeInfo {
     @SuppressWarnings("ReferenceEquality")
     public int count(PodSelector selection) {
         if (pods.isEmpty()) {
+            return 0;
+        }
+        LabelBloomFilter filter = podLabels;
+        if (filter == null) {
+            filter = new LabelBloomFilter(pods);
+            podLabels = filter;
+        }
+        if (!filter.mayMatch(selection.labels())) {
             return 0;
         }
         for (Count known : counts) {

@@ -20,6 +20,6 @@ final class RevokedCertificateStreamFilter implements ResponseFilter {
         X509Certificate certificate = state.received.credentials().clientCertificate();
         return certificate == null || response.body() instanceof ApiResponse.Body.Whole
                 ? response
-                : streams.whileItHolds(() -> !revocations.isRevoked(certificate), response);
+                : streams.whileItHolds(revocations.validity(certificate), response);
     }
 }

@@ -146,7 +146,7 @@ public final class CanonicalEncoder implements ObjectIndexer {
         }
         Map<String, String> read = new HashMap<>();
         for (Map.Entry<String, JsonNode> label : labels.properties()) {
-            read.put(label.getKey(), label.getValue().asString(""));
+            read.put(label.getKey(), StringPool.shared(label.getValue().asString("")));
         }
         return Map.copyOf(read);
     }
@@ -159,7 +159,7 @@ public final class CanonicalEncoder implements ObjectIndexer {
         Map<String, String> read = new HashMap<>();
         for (Map.Entry<String, Function<ObjectNode, String>> field : selectable.entrySet()) {
             String value = field.getValue().apply(object);
-            read.put(field.getKey(), value == null ? "" : value);
+            read.put(field.getKey(), value == null ? "" : StringPool.shared(value));
         }
         return Map.copyOf(read);
     }

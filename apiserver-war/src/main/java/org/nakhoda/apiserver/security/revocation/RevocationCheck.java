@@ -4,6 +4,7 @@ import java.security.cert.X509Certificate;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import org.nakhoda.api.revocation.CertificateId;
 import org.nakhoda.api.revocation.Revocation;
 import org.nakhoda.api.status.ApiException;
@@ -52,6 +53,19 @@ public final class RevocationCheck implements Authenticator {
     /** Never waits. */
     public boolean isRevoked(CertificateId certificate) {
         return Revocation.covering(certificate, records).isPresent();
+    }
+
+    /** The negation of {@link #isRevoked}, for a certificate that is checked again and again: usually two lookups by name. */
+    public BooleanSupplier validity(X509Certificate certificate) {
+        Optional<CertificateId> id = id(certificate);
+        if (id.isEmpty() || id.get().user().startsWith(Subject.MASTER_PREFIX)) {
+            return () -> !isRevoked(certificate);
+        }
+        String bySerial = Revocation.nameOfSerial(id.get().serialNumber());
+        String byUser = Revocation.nameOfUser(id.get().user());
+        return () -> (records.revocation(bySerial).isEmpty()
+                        && records.revocation(byUser).isEmpty())
+                || !isRevoked(certificate);
     }
 
     private Optional<CertificateId> id(X509Certificate certificate) {

@@ -55,6 +55,9 @@ public final class InVmControlPlane implements ClusterConnection, SharedInformer
                 .withOnlyHttpWatches(true)
                 .withWatchList(false)
                 .withRequestRetryBackoffLimit(0)
+                // requests run on the caller's thread, so a timeout could end none, and each cancelled one costs a
+                // stack trace
+                .withRequestTimeout(0)
                 .withWatchReconnectInterval(200)
                 .withWatchReconnectLimit(-1)
                 .build();

@@ -78,6 +78,8 @@ enum CanonicalStringFormat {
             "(\\d{4})-(\\d{2})-(\\d{2})T(\\d{1,2}):(\\d{2}):(\\d{2})" + "(?:[.,](\\d+))?(?:Z|([+-])(\\d{2}):(\\d{2}))");
     private static final DateTimeFormatter SECONDS = DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss", Locale.ROOT);
     private static final int MICROS = 6;
+    private static final int TIME_LENGTH = "2006-01-02T15:04:05Z".length();
+    private static final int MICRO_TIME_LENGTH = TIME_LENGTH + 1 + MICROS;
 
     /** Null if the value is no such thing. */
     abstract String canonical(JsonNode value);
@@ -111,6 +113,12 @@ enum CanonicalStringFormat {
                     number(time, 4),
                     number(time, 5),
                     number(time, 6));
+            if (text.length() == (micros ? MICRO_TIME_LENGTH : TIME_LENGTH)
+                    && time.end(4) - time.start(4) == 2
+                    && time.start(8) < 0
+                    && text.indexOf(',') < 0) {
+                return text;
+            }
             if (time.group(8) != null) {
                 int hours = number(time, 9);
                 int minutes = number(time, 10);

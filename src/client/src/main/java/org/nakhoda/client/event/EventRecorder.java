@@ -23,6 +23,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.client.meta.Timestamps;
 import org.nakhoda.client.queue.ObjectName;
+import org.nakhoda.client.write.ObjectWriter;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -168,9 +169,9 @@ public final class EventRecorder {
     private void write(Entry entry) {
         ObjectName before = written.get(entry.occurrence.key());
         if (before == null || !countUp(before, entry)) {
-            written.put(
-                    entry.occurrence.key(),
-                    ObjectName.of(client.resource(event(entry)).create()));
+            Event event = event(entry);
+            new ObjectWriter(client).create(event);
+            written.put(entry.occurrence.key(), ObjectName.of(event));
         }
     }
 

@@ -6,11 +6,13 @@ import io.fabric8.kubernetes.api.model.authentication.TokenRequestBuilder;
 import io.fabric8.kubernetes.api.model.rbac.ClusterRoleBindingBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import org.nakhoda.bench.cluster.LoadWorkload;
 import org.nakhoda.client.connect.ClientConfiguration;
 
 /**
@@ -76,6 +78,22 @@ final class Cluster implements AutoCloseable {
                         .build())
                 .getStatus()
                 .getToken();
+    }
+
+    /** Deletes the simulated nodes and their permissions. */
+    void deleteNodes() {
+        client.rbac().clusterRoleBindings().withLabel(LoadWorkload.LABEL).delete();
+        client.rbac().clusterRoles().withLabel(LoadWorkload.LABEL).delete();
+        client.nodes().withLabel(LoadWorkload.LABEL).delete();
+    }
+
+    /** The addresses of the {@code kubernetes} Service's endpoints. */
+    List<URI> masters() {
+        return client.endpoints().inNamespace("default").withName("kubernetes").require().getSubsets().stream()
+                .flatMap(subset -> subset.getAddresses().stream()
+                        .map(address -> URI.create("https://" + address.getIp() + ":"
+                                + subset.getPorts().get(0).getPort())))
+                .toList();
     }
 
     void describe() throws IOException {

@@ -1,6 +1,7 @@
 package org.nakhoda.bench;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -50,25 +51,19 @@ public final class ClusterLoad {
         try (Cluster cluster = new Cluster(Path.of(arguments[0]), workload.namespaces())) {
             cluster.describe();
             System.out.println("workload: " + workload);
-            try (LoadScenario scenario =
-                    new LoadScenario(cluster.client().getConfiguration(), cluster.token(), workload, load.stats)) {
+            try (LoadScenario scenario = new LoadScenario(
+                    cluster.client().getConfiguration(),
+                    List.of(URI.create(cluster.server())),
+                    cluster.token(),
+                    workload,
+                    load.stats)) {
                 try {
                     load.run(scenario);
                 } finally {
                     load.stats.print(System.out);
                 }
             } finally {
-                cluster.client()
-                        .rbac()
-                        .clusterRoleBindings()
-                        .withLabel(LoadWorkload.LABEL)
-                        .delete();
-                cluster.client()
-                        .rbac()
-                        .clusterRoles()
-                        .withLabel(LoadWorkload.LABEL)
-                        .delete();
-                cluster.client().nodes().withLabel(LoadWorkload.LABEL).delete();
+                cluster.deleteNodes();
             }
         }
     }
@@ -90,7 +85,7 @@ public final class ClusterLoad {
         report("until the controllers are done");
         Thread.sleep(QUIET.toMillis());
         report("a quiet minute");
-        Delays startLatency = scenario.startSinglePods();
+        Delays startLatency = scenario.startSinglePods(() -> {});
         report("single pods");
         scenario.updateApplications();
         report("rolling update");

@@ -12,23 +12,27 @@ import io.netty.handler.ssl.SslContextBuilder;
 import java.io.IOException;
 import java.net.URI;
 import java.security.GeneralSecurityException;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.TrustManager;
 import org.nakhoda.api.x509.Pem;
 import org.nakhoda.bench.measure.RequestStats;
 import org.nakhoda.host.certificate.KeyWithCertificate;
 
-/** Creates the clients of one API server, which share a few event loops. Closing this closes all of them. */
+/** Creates the clients of one cluster, which share a few event loops. Closing this closes all of them. */
 final class ApiClients implements AutoCloseable {
-    private final URI server;
+    private final List<URI> servers;
+    private final AtomicInteger turn = new AtomicInteger();
     private final TrustManager trust;
     private final boolean verifyHost;
     private final RequestStats stats;
     private final EventLoopGroup loops =
             new MultiThreadIoEventLoopGroup(Runtime.getRuntime().availableProcessors(), NioIoHandler.newFactory());
 
-    ApiClients(Config kubeconfig, RequestStats stats) throws IOException, GeneralSecurityException {
-        this.server = URI.create(kubeconfig.getMasterUrl());
+    /** @param servers connections go to these in turn */
+    ApiClients(Config kubeconfig, List<URI> servers, RequestStats stats) throws IOException, GeneralSecurityException {
+        this.servers = servers;
         this.trust = SSLUtils.trustManagers(kubeconfig)[0];
         this.verifyHost = !kubeconfig.isDisableHostnameVerification();
         this.stats = stats;
@@ -53,7 +57,11 @@ final class ApiClients implements AutoCloseable {
                         ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,
                         ApplicationProtocolNames.HTTP_2));
         EventLoop loop = loops.next();
-        return new ApiClient(loop, new ApiConnection(loop, server, tls.build(), token), stats);
+        return new ApiClient(loop, new ApiConnection(loop, this::nextServer, tls.build(), token), stats);
+    }
+
+    private URI nextServer() {
+        return servers.get(turn.getAndIncrement() % servers.size());
     }
 
     @Override

@@ -25,6 +25,8 @@ import io.netty.handler.codec.http2.Http2StreamFrame;
 import io.netty.handler.ssl.SslContext;
 import io.netty.util.concurrent.Future;
 import java.net.URI;
+import java.util.function.Supplier;
+import org.nakhoda.api.builtin.NetworkExcerpts;
 
 /** One HTTP/2 connection to the API server, reopened when it is lost. Used only on its event loop. */
 final class ApiConnection {
@@ -44,21 +46,26 @@ final class ApiConnection {
     }
 
     private final EventLoop loop;
-    private final URI server;
+    private final Supplier<URI> servers;
     private final SslContext tls;
     private final String token;
+    private URI server;
     private ChannelFuture connected;
 
-    /** @param token null if the client certificate is the credential */
-    ApiConnection(EventLoop loop, URI server, SslContext tls, String token) {
+    /**
+     * @param servers asked at each attempt to connect
+     * @param token null if the client certificate is the credential
+     */
+    ApiConnection(EventLoop loop, Supplier<URI> servers, SslContext tls, String token) {
         this.loop = loop;
-        this.server = server;
+        this.servers = servers;
         this.tls = tls;
         this.token = token;
     }
 
     /** @param body null for none; a strategic merge patch for PATCH, otherwise JSON */
     void send(String method, String path, byte[] body, ResponseHandler handler) {
+        ChannelFuture connection = connection();
         Http2Headers headers = new DefaultHttp2Headers()
                 .method(method)
                 .scheme("https")
@@ -66,6 +73,9 @@ final class ApiConnection {
                 .path(path)
                 .set("accept", "application/json")
                 .set("user-agent", "nakhoda-bench");
+        if (path.contains(NetworkExcerpts.QUERY) && path.contains("watch=true")) {
+            headers.set("accept-encoding", "gzip");
+        }
         if (token != null) {
             headers.set("authorization", "Bearer " + token);
         }
@@ -75,7 +85,7 @@ final class ApiConnection {
                             method.equals("PATCH") ? "application/strategic-merge-patch+json" : "application/json")
                     .setInt("content-length", body.length);
         }
-        ChannelFuture connection = connection();
+
         connection.addListener(done -> {
             if (done.isSuccess()) {
                 openStream(connection.channel(), headers, body, handler);
@@ -105,6 +115,7 @@ final class ApiConnection {
 
     private ChannelFuture connection() {
         if (connected == null || !connected.channel().isOpen()) {
+            server = servers.get();
             int port = server.getPort() < 0 ? HTTPS_PORT : server.getPort();
             connected = new Bootstrap()
                     .group(loop)

@@ -14,7 +14,7 @@ final class ClusterProgress {
     private final Set<String> boundPods = ConcurrentHashMap.newKeySet();
     private final Set<String> runningPods = ConcurrentHashMap.newKeySet();
     private final Map<String, Long> timedPods = new ConcurrentHashMap<>();
-    private final Delays startLatency = new Delays();
+    private volatile Delays startLatency = new Delays();
     private final RequestStats stats;
 
     private final Sum schedulableNodes = new Sum(this::schedulable);
@@ -110,6 +110,7 @@ final class ClusterProgress {
 
     void bound(PodRef pod) {
         boundPods.add(pod.uid());
+        stats.bindings().occurred();
     }
 
     void running(PodRef pod) {
@@ -125,8 +126,11 @@ final class ClusterProgress {
         boundPods.remove(pod.uid());
     }
 
-    Delays startLatency() {
-        return startLatency;
+    /** Those since the last call. */
+    Delays takeStartLatency() {
+        Delays taken = startLatency;
+        startLatency = new Delays();
+        return taken;
     }
 
     Counts counts() {

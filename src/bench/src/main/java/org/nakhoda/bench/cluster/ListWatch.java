@@ -3,8 +3,13 @@ package org.nakhoda.bench.cluster;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
+import java.util.zip.GZIPInputStream;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.bench.measure.RequestStats;
 import tools.jackson.databind.JsonNode;
@@ -14,6 +19,7 @@ final class ListWatch implements ApiConnection.ResponseHandler {
     /** Receives the events without parsing them, which leaves the CPU to the control plane. */
     static final Listener DISCARD = (object, deleted) -> {};
 
+    private static final int GZIP_START = 0x1f8b0800;
     private static final byte NEWLINE = '\n';
 
     interface Listener {
@@ -36,6 +42,7 @@ final class ListWatch implements ApiConnection.ResponseHandler {
 
     private int lastEventLength;
     private int status;
+    private boolean compressed;
     private String resourceVersion;
 
     ListWatch(ApiClient client, ApiConnection connection, RequestStats stats, String path, Listener listener) {
@@ -80,6 +87,7 @@ final class ListWatch implements ApiConnection.ResponseHandler {
         buffer.clear();
         lastEventLength = 0;
         status = 0;
+        compressed = false;
         connection.send(
                 "GET",
                 path + (path.contains("?") ? "&" : "?") + "watch=true&allowWatchBookmarks=true&resourceVersion="
@@ -96,9 +104,14 @@ final class ListWatch implements ApiConnection.ResponseHandler {
     @Override
     public void onData(ByteBuf data) {
         stats.watched(data.readableBytes());
+        if (data.readableBytes() >= Integer.BYTES && data.getInt(data.readerIndex()) == GZIP_START) {
+            // only discarded watches are compressed, and of those only the last event matters
+            compressed = true;
+            buffer.clear();
+        }
         int searched = buffer.writerIndex();
         buffer.writeBytes(data);
-        if (status != 200) {
+        if (status != 200 || compressed) {
             return;
         }
         for (int end = newline(searched); end >= 0; end = newline(end + 1)) {
@@ -109,6 +122,21 @@ final class ListWatch implements ApiConnection.ResponseHandler {
             }
         }
         buffer.discardReadBytes();
+    }
+
+    /** Replaces the gzip members in the buffer with their last complete event. */
+    private void decompressLastEvent() {
+        ByteArrayOutputStream text = new ByteArrayOutputStream();
+        try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(ByteBufUtil.getBytes(buffer)))) {
+            in.transferTo(text);
+        } catch (IOException cutOff) {
+            // what came before the cut counts
+        }
+        String events = text.toString(StandardCharsets.UTF_8);
+        int end = events.lastIndexOf(NEWLINE) + 1;
+        lastEventLength = buffer.clear()
+                .writeCharSequence(
+                        events.substring(events.lastIndexOf(NEWLINE, end - 2) + 1, end), StandardCharsets.UTF_8);
     }
 
     private int newline(int from) {
@@ -134,6 +162,9 @@ final class ListWatch implements ApiConnection.ResponseHandler {
                     "watch " + resource, status, failure == null ? buffer.toString(StandardCharsets.UTF_8) : failure);
         } else {
             stats.problem("watch " + resource + ": ended", failure == null ? "by the server" : failure);
+        }
+        if (compressed) {
+            decompressLastEvent();
         }
         if (lastEventLength > 0) {
             JsonNode event = lastEvent();

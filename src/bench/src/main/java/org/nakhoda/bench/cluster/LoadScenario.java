@@ -2,6 +2,8 @@ package org.nakhoda.bench.cluster;
 
 import io.fabric8.kubernetes.client.Config;
 import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.URI;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -54,10 +56,10 @@ public final class LoadScenario implements AutoCloseable {
     }
 
     /** @param token of an administrator */
-    public LoadScenario(Config kubeconfig, String token, LoadWorkload workload, RequestStats stats)
+    public LoadScenario(Config kubeconfig, List<URI> servers, String token, LoadWorkload workload, RequestStats stats)
             throws IOException, GeneralSecurityException {
         this.workload = workload;
-        this.clients = new ApiClients(kubeconfig, stats);
+        this.clients = new ApiClients(kubeconfig, servers, stats);
         this.admin = clients.withToken(token);
         this.progress = new ClusterProgress(stats);
     }
@@ -98,8 +100,13 @@ public final class LoadScenario implements AutoCloseable {
         awaitRollout(1);
     }
 
-    /** Starts single pods at a steady rate, and deletes them again. */
-    public Delays startSinglePods() throws InterruptedException, ExecutionException {
+    /**
+     * Starts single pods at a steady rate, and deletes them again.
+     *
+     * @param meanwhile runs when a quarter of them have been sent
+     */
+    public Delays startSinglePods(Runnable meanwhile) throws InterruptedException, ExecutionException {
+        Counts before = progress.counts();
         String pods = "/api/v1/namespaces/" + workload.namespaces().get(0) + "/pods";
         List<String> names = IntStream.range(0, Math.min(TIMED_PODS, 20 * workload.nodes()))
                 .mapToObj(number -> "single-" + number)
@@ -109,15 +116,23 @@ public final class LoadScenario implements AutoCloseable {
         for (String name : names) {
             TimeUnit.NANOSECONDS.sleep(
                     start + TimeUnit.SECONDS.toNanos(created.size()) / TIMED_PODS_PER_SECOND - System.nanoTime());
+            if (created.size() == names.size() / 4) {
+                meanwhile.run();
+            }
             progress.timeStartOf(name);
-            created.add(
-                    admin.send("create pods", pods, LoadWorkload.barePod(name)).thenApply(ApiClient.Response::json));
+            created.add(admin.send("create pods", pods, LoadWorkload.barePod(name))
+                    // 409 answers a repeated attempt whose first one was stored
+                    .thenAccept(response -> {
+                        if (response.status() != HttpURLConnection.HTTP_CONFLICT) {
+                            var unused = response.json();
+                        }
+                    }));
         }
         created.forEach(CompletableFuture::join);
-        await(counts -> counts.runningPods() == workload.pods() + names.size());
+        await(counts -> counts.runningPods() == before.runningPods() + names.size());
         forEach(names, name -> require("delete pods", pods + "/" + name, null));
-        awaitRollout(1);
-        return progress.startLatency();
+        await(before::equals);
+        return progress.takeStartLatency();
     }
 
     public void updateApplications() throws InterruptedException, ExecutionException {

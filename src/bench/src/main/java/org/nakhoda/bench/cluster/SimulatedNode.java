@@ -43,7 +43,7 @@ final class SimulatedNode {
                                 api.follow("/api/v1/pods?fieldSelector=spec.nodeName%3D" + manifests.name(), pods),
                                 api.follow(
                                         "/api/v1/nodes?fieldSelector=metadata.name%3D" + manifests.name(),
-                                        ListWatch.DISCARD)),
+                                        pods::nodeChanged)),
                         watched.stream().map(path -> api.follow(path, ListWatch.DISCARD)))
                 .toList()
                 .forEach(CompletableFuture::join);

@@ -10,7 +10,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Makes the requests with which the node agent starts and stops the pods of one node. Containers take no time. Used only on the node's event loop. */
 final class SimulatedPods implements ListWatch.Listener {
-    /** The agent refreshes a pod's projected volume this often, and reads a ConfigMap at most once a second. */
+    /** The agent refreshes a pod's projected volume this often, and reads a ConfigMap once in its node's TTL, or once a second. */
     private static final Duration VOLUME_REFRESH = Duration.ofMinutes(1);
 
     private static final Duration CONFIG_MAP_CACHE = Duration.ofSeconds(1);
@@ -22,6 +22,7 @@ final class SimulatedPods implements ListWatch.Listener {
     private final Map<String, Long> rootCaReadNanos = new HashMap<>();
     private CompletableFuture<?> lastEvent = CompletableFuture.completedFuture(null);
     private int started;
+    private Duration configMapTtl = CONFIG_MAP_CACHE;
 
     private static final class PodState {
         final PodRef ref;
@@ -45,6 +46,9 @@ final class SimulatedPods implements ListWatch.Listener {
         String uid = metadata.path("uid").asString();
         PodState pod = pods.get(uid);
         boolean terminating = deleted || metadata.has("deletionTimestamp");
+        if (!configMapTtl.equals(CONFIG_MAP_CACHE)) {
+            rootCaReadNanos.remove(metadata.path("namespace").asString());
+        }
         if (pod == null && !deleted) {
             pod = new PodState(new PodRef(
                     metadata.path("namespace").asString(),
@@ -61,6 +65,13 @@ final class SimulatedPods implements ListWatch.Listener {
         if (deleted) {
             pods.remove(uid);
         }
+    }
+
+    /** Follows the node's own Node. */
+    void nodeChanged(JsonNode node, boolean deleted) {
+        long seconds =
+                node.at("/metadata/annotations/node.alpha.kubernetes.io~1ttl").asLong(0);
+        configMapTtl = seconds > 0 ? Duration.ofSeconds(seconds) : CONFIG_MAP_CACHE;
     }
 
     private CompletableFuture<?> start(PodState pod) {
@@ -92,7 +103,7 @@ final class SimulatedPods implements ListWatch.Listener {
         String namespace = pod.ref.namespace();
         long now = System.nanoTime();
         Long read = rootCaReadNanos.get(namespace);
-        if (read != null && now - read < CONFIG_MAP_CACHE.toNanos()) {
+        if (read != null && now - read < configMapTtl.toNanos()) {
             return CompletableFuture.completedFuture(null);
         }
         rootCaReadNanos.put(namespace, now);

@@ -15,12 +15,34 @@ public final class RequestStats {
     private final Map<String, Problem> problems = new ConcurrentHashMap<>();
     private final LongAdder rejected = new LongAdder();
     private final LongAdder watchBytes = new LongAdder();
+    private final LongAdder lists = new LongAdder();
+    private final LongestGap writes = new LongestGap();
+    private final LongestGap bindings = new LongestGap();
 
     private record Problem(LongAdder count, String example) {}
 
     /** @param operation such as {@code patch pods/status} */
     public void succeeded(String operation, long nanos) {
         latencies.computeIfAbsent(operation, key -> new Delays()).add(nanos);
+        if (operation.startsWith("list ")) {
+            lists.increment();
+        } else if (!operation.startsWith("get ")) {
+            writes.occurred();
+        }
+    }
+
+    public long lists() {
+        return lists.sum();
+    }
+
+    /** Between successful writes. */
+    public LongestGap writes() {
+        return writes;
+    }
+
+    /** Between pods that nodes see bound to them. */
+    public LongestGap bindings() {
+        return bindings;
     }
 
     /** @param status 0 if there was no response */

@@ -51,23 +51,19 @@ public final class TaintEvictionController implements Reconciler<ObjectName> {
                                         context.events(client, "taint-eviction-controller"),
                                         context.clock())))
                 .fedBy(KeySource.of(pods))
-                .fedBy(KeySource.of(
-                        nodes,
-                        node -> !evicts(node)
-                                ? Stream.empty()
-                                : pods
-                                        .indexed(
-                                                Informers.BY_NODE,
-                                                node.getMetadata().getName())
-                                        .stream()
-                                        .map(ObjectName::of)))
+                .fedBy(KeySource.of(nodes, node -> podsToCheck(node, pods)))
                 .build();
     }
 
-    private static boolean evicts(Node node) {
-        return node.getSpec() != null
+    /** Asked for the state before a change too, so the removal of a taint also queues the pods. */
+    private static Stream<ObjectName> podsToCheck(Node node, Lister<Pod> pods) {
+        boolean evicts = node.getSpec() != null
                 && node.getSpec().getTaints().stream()
                         .anyMatch(taint -> NodeConditionAndTaintPlan.NO_EXECUTE.equals(taint.getEffect()));
+        return evicts
+                ? pods.indexed(Informers.BY_NODE, node.getMetadata().getName()).stream()
+                        .map(ObjectName::of)
+                : Stream.empty();
     }
 
     @Override

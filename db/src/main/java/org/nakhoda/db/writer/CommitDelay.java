@@ -9,13 +9,13 @@ import java.time.Duration;
 import java.util.function.IntSupplier;
 
 /**
- * Lets a batch grow while the processors have other work. A commit costs PostgreSQL as much as three rows do, and on a saturated machine
+ * Lets a batch grow while the CPUs have other work. Each commit has a fixed cost in PostgreSQL, and on a saturated machine
  * waiting wastes no time. A lone client and an idle machine never wait. For the writer's thread.
  */
 final class CommitDelay {
 
     private static final Path LOAD = Path.of("/proc/loadavg");
-    private static final int PROCESSORS = Runtime.getRuntime().availableProcessors();
+    private static final int CPUS = Runtime.getRuntime().availableProcessors();
     private static final Duration STEP = Duration.ofMillis(2);
     private static final int MOST_STEPS = 5;
     private static final int FULL_BATCH = 16;
@@ -43,7 +43,7 @@ final class CommitDelay {
                 step < MOST_STEPS
                         && averageBatch >= CONCURRENT
                         && waiting.getAsInt() < FULL_BATCH
-                        && runnableThreads.getAsInt() > PROCESSORS;
+                        && runnableThreads.getAsInt() > CPUS;
                 step++) {
             Thread.sleep(STEP.toMillis());
         }
@@ -52,7 +52,6 @@ final class CommitDelay {
 
     /** The fourth field reads "runnable/all". Zero where there is no such file. */
     private static int runnableOnMachine() {
-
         try (InputStream in = new FileInputStream(LOAD.toFile())) {
             String load = new String(in.readNBytes(64), StandardCharsets.US_ASCII);
             int slash = load.indexOf('/');

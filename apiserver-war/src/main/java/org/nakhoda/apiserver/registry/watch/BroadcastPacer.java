@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 final class BroadcastPacer {
     private static final Duration TICK = Duration.ofMillis(10);
 
-    /** 2,000 nodes a second on two processors, which is about a tenth of their time. */
+    /** 1,000 nodes a second for each CPU, counting from two to eight CPUs. */
     private static final int NODES_PER_TICK =
             10 * Math.min(8, Math.max(2, Runtime.getRuntime().availableProcessors()));
 

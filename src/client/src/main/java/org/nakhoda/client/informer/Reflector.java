@@ -207,14 +207,9 @@ final class Reflector {
     }
 
     private HttpRequest.Builder request(String query, String accept) {
-        String root = client.getMasterUrl().toString();
         return client.getHttpClient()
                 .newHttpRequestBuilder()
-                .uri((root.endsWith("/") ? root.substring(0, root.length() - 1) : root)
-                        + collection.path()
-                        + "?"
-                        + query
-                        + collection.query())
+                .uri(ObjectPath.url(client, collection.path() + "?" + query + collection.query()))
                 .header("Accept", accept);
     }
 

@@ -1,6 +1,7 @@
 package org.nakhoda.client.write;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 
@@ -42,6 +43,12 @@ public final class ObjectPath {
         return slash < 0
                 ? "/api/" + segment(apiVersion)
                 : "/apis/" + segment(apiVersion.substring(0, slash)) + "/" + segment(apiVersion.substring(slash + 1));
+    }
+
+    /** The URL of a path, which may have a query, on the client's API server. */
+    public static String url(KubernetesClient client, String path) {
+        String root = client.getMasterUrl().toString();
+        return (root.endsWith("/") ? root.substring(0, root.length() - 1) : root) + path;
     }
 
     /** Percent-encodes text as one path segment. */

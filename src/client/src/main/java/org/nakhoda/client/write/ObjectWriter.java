@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import org.nakhoda.api.json.Json;
 import tools.jackson.core.JacksonException;
 
-/** The most frequent writes. The client library would decode each response, which costs as much as the server spends on the write. */
+/** The most frequent writes. The client library would decode each response, which these callers do not need. */
 public final class ObjectWriter {
 
     private final KubernetesClient client;
@@ -43,10 +43,9 @@ public final class ObjectWriter {
     }
 
     private byte[] send(String method, String path, HasMetadata object) {
-        String root = client.getMasterUrl().toString();
         HttpRequest request = client.getHttpClient()
                 .newHttpRequestBuilder()
-                .uri((root.endsWith("/") ? root.substring(0, root.length() - 1) : root) + path)
+                .uri(ObjectPath.url(client, path))
                 .timeout(client.getConfiguration().getRequestTimeout(), TimeUnit.MILLISECONDS)
                 .header("Accept", "application/json")
                 .method(

@@ -107,10 +107,9 @@ public final class UntypedObjectClient {
     }
 
     private HttpRequest.Builder request(String path) {
-        String root = client.getMasterUrl().toString();
         return client.getHttpClient()
                 .newHttpRequestBuilder()
-                .uri((root.endsWith("/") ? root.substring(0, root.length() - 1) : root) + path)
+                .uri(ObjectPath.url(client, path))
                 .header("Accept", "application/json");
     }
 

@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import javax.net.ssl.SSLContext;
 import org.nakhoda.apiserver.proxy.TestPki;
+import org.nakhoda.apiserver.transport.http.HttpRequestHandler;
 import org.nakhoda.apiserver.transport.http.HttpToApiAdapter;
 import org.nakhoda.apiserver.transport.netty.NettyHttpServer;
 import org.nakhoda.apiserver.transport.netty.ServerTlsContext;
@@ -37,12 +38,21 @@ public final class TestHttpServer implements AutoCloseable {
 
     public TestHttpServer(TransportLimits limits, UnaryOperator<ServerTlsContext> changed)
             throws IOException, GeneralSecurityException {
+        this(limits, changed, API);
+    }
+
+    public TestHttpServer(HttpRequestHandler handler) throws IOException, GeneralSecurityException {
+        this(TransportLimits.DEFAULT, UnaryOperator.identity(), new HttpToApiAdapter(handler));
+    }
+
+    private TestHttpServer(TransportLimits limits, UnaryOperator<ServerTlsContext> changed, HttpToApiAdapter api)
+            throws IOException, GeneralSecurityException {
         pki = new TestPki(SharedApiServer.pki(), false);
         pki.apiServer();
         door = NettyHttpServer.open(
                 new InetSocketAddress("127.0.0.1", 0),
                 changed.apply(ServerTlsContext.in(SharedApiServer.pki())),
-                API,
+                api,
                 limits);
         tls = pki.clientTls();
     }

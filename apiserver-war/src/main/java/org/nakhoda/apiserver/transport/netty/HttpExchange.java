@@ -10,11 +10,8 @@ import java.nio.channels.ClosedChannelException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.ApiResponse.Body;
-import org.nakhoda.apiserver.request.FlowControl;
 import org.nakhoda.apiserver.request.StreamedRequestBody;
 import org.nakhoda.apiserver.request.UpgradeHeaders;
 import org.nakhoda.apiserver.transport.http.BufferedRequestBody;
@@ -59,8 +56,7 @@ final class HttpExchange {
     private boolean bodiless;
     private BufferedRequestBody body = new BufferedRequestBody();
     private BlockingRequestBody inflow;
-    private FairRequestExecutor.Task task;
-    private FlowControl.Ticket queued;
+    private RequestTask work;
     private long unsent;
     private int weight;
 
@@ -147,47 +143,14 @@ final class HttpExchange {
     private void ask(byte[] bytes, StreamedRequestBody upload) {
         state = State.ASKED;
         body = null;
-        boolean others = hall.api().waitsForOthers(head);
-        RequestTask work = new RequestTask(this, head, bytes, upload);
-        if (others) {
-            atTheEnd(work::interrupt);
-        }
-        submit(work, others);
+        work = new RequestTask(this, head, bytes, upload);
+        work.submit();
         arriving.advance(weight + bytes.length);
-    }
-
-    private void submit(RequestTask work, boolean others) {
-        Optional<String> share = others ? hall.api().shareOf(head) : Optional.empty();
-        task = share.isPresent()
-                ? hall.passers().addShared(share.get(), work)
-                : connection.line(others).add(work);
-    }
-
-    /** Runs the task again once flow control has decided. The request stays in the budget for arriving ones meanwhile. */
-    void awaitSeat(FlowControl.Ticket ticket, RequestTask work) {
-        if (state != State.ASKED) {
-            ticket.cancel();
-            return;
-        }
-        task = null;
-        queued = ticket;
-        atTheEnd(ticket::cancel);
-        Future<?> timeout = connection
-                .channel()
-                .eventLoop()
-                .schedule(ticket::expire, ticket.timeout().toNanos(), TimeUnit.NANOSECONDS);
-        ticket.settled()
-                .thenRun(() -> connection.later(() -> {
-                    timeout.cancel(false);
-                    if (state == State.ASKED) {
-                        submit(work, hall.api().waitsForOthers(head));
-                    }
-                }));
     }
 
     /** A request that is worked on goes on, unless its worker waits for the client. */
     private void crowdedOut() {
-        if (state == State.ARRIVING || task == null || task.cancel()) {
+        if (state == State.ARRIVING || work.withdraw()) {
             refuse(TransportErrors.busy("the request timed out while being received or queued"));
         } else if (inflow != null && !inflow.isWhole()) {
             abort();
@@ -212,10 +175,9 @@ final class HttpExchange {
         }
         state = State.ANSWERING;
         body = null;
-        task = null;
-        if (queued != null) {
+        if (work != null) {
             // a client that does not read its rejection must not keep a seat
-            queued.cancel();
+            work.withdraw();
         }
         arriving.leave();
         try {
@@ -302,8 +264,8 @@ final class HttpExchange {
         body = null;
         arriving.leave();
         unread.leave();
-        if (task != null) {
-            task.cancel();
+        if (work != null) {
+            work.abandon();
         }
         if (counted) {
             hall.requests().release();

@@ -4,12 +4,14 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.stream.Stream;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.apiserver.background.BackgroundLoop;
@@ -28,7 +30,8 @@ import org.nakhoda.db.store.StoredObject;
  * that last for other reasons (exec, logs, proxies) need no seat.
  *
  * <p>What differs from Kubernetes: every request takes one seat, where Kubernetes estimates a list's or a write's cost; a seat
- * is borrowed in the moment that it is needed and returned with the request, where Kubernetes moves limits between levels
+ * is borrowed in the moment that it is needed, by the levels in the order of their schemas' precedence,
+ * and returned with the request, where Kubernetes moves limits between levels
  * every ten seconds; the queues of a level are served in turn, one request each, without regard to how long requests take; the
  * scheduler and the controllers of this process are never rejected; an answer that is written piece
  * by piece holds no seat while it is sent.
@@ -131,10 +134,22 @@ public final class PriorityAndFairness implements FlowControl, AutoCloseable {
                     .map(FlowSchema::of)
                     .filter(schema -> DefaultFlowObjects.MANDATORY.contains(schema.name()))
                     .forEach(schema -> all.putIfAbsent(schema.name(), schema));
-            Map<String, PriorityLevel> divided = seats.divide(specs.values());
+            Map<String, PriorityLevel> divided = seats.divide(byPrecedence(specs, all.values()));
             metrics.levels(divided);
             rules = new FlowSchemaSet(all.values(), specs, divided, seats, metrics);
         }
+    }
+
+    /**
+     * By the first schema that leads to each level. With the default schemas, spare seats go to heartbeats, then to nodes, then to the
+     * controllers and the scheduler, which therefore cannot create work for the nodes faster than these get it done.
+     */
+    static List<PriorityLevelSpec> byPrecedence(Map<String, PriorityLevelSpec> specs, Collection<FlowSchema> schemas) {
+        return Stream.concat(schemas.stream().sorted().map(FlowSchema::level), specs.keySet().stream())
+                .distinct()
+                .filter(specs::containsKey)
+                .map(specs::get)
+                .toList();
     }
 
     @Override

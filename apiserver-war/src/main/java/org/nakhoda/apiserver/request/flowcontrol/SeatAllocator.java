@@ -3,7 +3,6 @@ package org.nakhoda.apiserver.request.flowcontrol;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -52,13 +51,17 @@ final class SeatAllocator {
         this.longestWait = longestWait;
     }
 
-    /** Divides the seats among the levels by their shares. A level of the same name goes on with its requests in flight. */
-    Map<String, PriorityLevel> divide(Collection<PriorityLevelSpec> specs) {
+    /**
+     * Divides the seats among the levels by their shares. A level of the same name goes on with its requests in flight.
+     *
+     * @param specs of the levels that wait, the first in this order gets a seat that another one lends
+     */
+    Map<String, PriorityLevel> divide(List<PriorityLevelSpec> specs) {
         long shares =
                 Math.max(1, specs.stream().mapToLong(PriorityLevelSpec::shares).sum());
         waitLock.lock();
         try {
-            Map<String, PriorityLevel> named = new HashMap<>();
+            Map<String, PriorityLevel> named = new LinkedHashMap<>();
             for (PriorityLevelSpec spec : specs) {
                 PriorityLevel level =
                         byName.computeIfAbsent(spec.name(), name -> new PriorityLevel(name, this::released));

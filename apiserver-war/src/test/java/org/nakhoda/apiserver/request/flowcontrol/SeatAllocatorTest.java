@@ -9,6 +9,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -17,6 +18,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.api.status.ApiException;
@@ -83,6 +86,33 @@ class SeatAllocatorTest {
         held.forEach(Permit::close);
         assertThat(levels.get("idle").seatsTaken()).isZero();
         assertThat(levels.get("busy").seatsTaken()).isZero();
+    }
+
+    @Test
+    void byDefaultASpareSeatGoesToHeartbeatsThenToNodesThenToControllers() {
+        SeatAllocator seats = new SeatAllocator(64, 0, LONG, InstantSource.system());
+        Map<String, PriorityLevel> levels = seats.divide(PriorityAndFairness.byPrecedence(
+                DefaultFlowObjects.levels().stream()
+                        .map(PriorityLevelSpec::of)
+                        .collect(Collectors.toMap(PriorityLevelSpec::name, spec -> spec)),
+                DefaultFlowObjects.schemas().stream().map(FlowSchema::of).toList()));
+        List<String> served = new ArrayList<>();
+        List<String> waiting = List.of("workload-high", "system", "node-high");
+        for (String name : waiting) {
+            for (int seat = 0; seat < levels.get(name).limits().nominal(); seat++) {
+                enter(seats, levels.get(name), counts, () -> "x");
+            }
+        }
+        List<Permit> lendable = Stream.generate(() -> seats.tryEnter(levels.get("workload-low"), counts))
+                .takeWhile(Optional::isPresent)
+                .map(Optional::orElseThrow)
+                .toList();
+        waiting.forEach(
+                name -> seats.enqueue(levels.get(name), counts, "x").settled().thenRun(() -> served.add(name)));
+
+        lendable.forEach(Permit::close);
+
+        assertThat(served).containsExactly("node-high", "system", "workload-high");
     }
 
     @Test

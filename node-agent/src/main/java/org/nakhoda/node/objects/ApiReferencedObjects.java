@@ -37,6 +37,13 @@ import org.nakhoda.node.runtime.PodIdentity;
 public final class ApiReferencedObjects implements ReferencedObjects {
     private static final Duration FRESH = Duration.ofSeconds(1);
     private static final String TTL_ANNOTATION = "node.alpha.kubernetes.io/ttl";
+    /** The characters of all ConfigMaps and Secrets that are kept for the TTL. Further ones are kept for a second. */
+    private static final long MAX_CACHED_CHARS = 8 << 20;
+
+    /** Nearly every pod mounts it, and it stays the same for as long as the node is a member: the CA cannot be rotated. */
+    private static final String ROOT_CA = "kube-root-ca.crt";
+
+    private static final Duration ROOT_CA_TTL = Duration.ofHours(1);
     private static final Duration LONGEST_USE = Duration.ofHours(24);
 
     private static final ObjectName API_SERVICE = new ObjectName("default", "kubernetes");
@@ -49,9 +56,14 @@ public final class ApiReferencedObjects implements ReferencedObjects {
     private final Map<Key, CachedObject> answers = new ConcurrentHashMap<>();
     private final Map<TokenKey, Token> tokens = new ConcurrentHashMap<>();
 
-    private record Key(Class<?> kind, String namespace, String name) {}
+    private record Key(Class<?> kind, String namespace, String name) {
+        boolean isRootCa() {
+            return kind == ConfigMap.class && name.equals(ROOT_CA);
+        }
+    }
 
-    private record CachedObject(Optional<?> object, Instant expires) {}
+    /** @param chars what counts towards {@link #MAX_CACHED_CHARS} */
+    private record CachedObject(Optional<?> object, Instant expires, long chars) {}
 
     private record TokenKey(PodIdentity pod, String account, String audience, long seconds) {}
 
@@ -123,17 +135,30 @@ public final class ApiReferencedObjects implements ReferencedObjects {
             answers.values().removeIf(old -> old.expires.isBefore(now));
             Optional<T> found = ask.get();
             boolean mounted = key.kind == ConfigMap.class || key.kind == Secret.class;
-            response = new CachedObject(found, now.plus(mounted && found.isPresent() ? ttl() : FRESH));
-            answers.put(key, response);
+            Duration ttl = mounted && found.isPresent() ? ttl(key) : FRESH;
+            long chars = ttl.equals(FRESH)
+                    ? 0
+                    : client.getKubernetesSerialization().asJson(found.get()).length();
+            synchronized (answers) {
+                boolean fits = chars
+                                + answers.values().stream()
+                                        .mapToLong(CachedObject::chars)
+                                        .sum()
+                        <= MAX_CACHED_CHARS;
+                response = fits
+                        ? new CachedObject(found, now.plus(ttl), chars)
+                        : new CachedObject(found, now.plus(FRESH), 0);
+                answers.put(key, response);
+            }
         }
         return (Optional<T>) response.object;
     }
 
-    private Duration ttl() {
+    private Duration ttl(Key key) {
         return node.get()
                 .map(own -> own.getMetadata().getAnnotations().get(TTL_ANNOTATION))
                 .filter(seconds -> seconds.matches("[1-9][0-9]{0,3}"))
-                .map(seconds -> Duration.ofSeconds(Long.parseLong(seconds)))
+                .map(seconds -> key.isRootCa() ? ROOT_CA_TTL : Duration.ofSeconds(Long.parseLong(seconds)))
                 .orElse(FRESH);
     }
 
@@ -142,6 +167,7 @@ public final class ApiReferencedObjects implements ReferencedObjects {
         Instant soon = clock.instant().plus(FRESH);
         answers.entrySet()
                 .removeIf(answer -> answer.getKey().namespace.equals(namespace)
+                        && !answer.getKey().isRootCa()
                         && answer.getValue().expires.isAfter(soon));
     }
 

@@ -29,6 +29,7 @@ class ApiReferencedObjectsTest {
     private final AtomicInteger reads = new AtomicInteger();
 
     private Instant now = Instant.EPOCH;
+    private volatile String configMap = "{}";
     private HttpServer api;
     private KubernetesClient client;
 
@@ -37,9 +38,9 @@ class ApiReferencedObjectsTest {
         api = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         api.createContext("/", exchange -> {
             reads.incrementAndGet();
-            byte[] body = "{}".getBytes(StandardCharsets.UTF_8);
+            byte[] body = configMap.getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(
-                    exchange.getRequestURI().getPath().endsWith("/present") ? 200 : 404, body.length);
+                    exchange.getRequestURI().getPath().endsWith("/missing") ? 404 : 200, body.length);
             exchange.getResponseBody().write(body);
             exchange.close();
         });
@@ -86,6 +87,33 @@ class ApiReferencedObjectsTest {
         objects.podChanged("shop");
         objects.configMap("shop", "present");
         assertThat(reads).hasValue(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"15, 59, 1", "15, 61, 2", "0, 1, 2"})
+    void in_a_large_cluster_the_root_ca_serves_for_an_hour(String ttl, int minutes, int expectedReads) {
+        ApiReferencedObjects objects = withTtl(ttl);
+        objects.configMap("shop", "kube-root-ca.crt");
+        objects.podChanged("shop");
+        now = now.plusSeconds(60L * minutes);
+        objects.configMap("shop", "kube-root-ca.crt");
+
+        assertThat(reads).hasValue(expectedReads);
+    }
+
+    @Test
+    void what_exceeds_the_caches_size_is_read_again() {
+        configMap = "{\"data\":{\"large\":\"" + "x".repeat(1_000_000) + "\"}}";
+        ApiReferencedObjects objects = withTtl("300");
+
+        for (int round = 0; round < 2; round++) {
+            for (int team = 0; team < 10; team++) {
+                objects.configMap("team-" + team, "present");
+            }
+            now = now.plusSeconds(60);
+        }
+
+        assertThat(reads).as("eight of ten fit").hasValue(12);
     }
 
     private ApiReferencedObjects withTtl(String seconds) {

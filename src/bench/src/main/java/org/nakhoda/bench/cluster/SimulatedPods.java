@@ -10,10 +10,11 @@ import tools.jackson.databind.JsonNode;
 
 /** Makes the requests with which the node agent starts and stops the pods of one node. Containers take no time. Used only on the node's event loop. */
 final class SimulatedPods implements ListWatch.Listener {
-    /** The agent refreshes a pod's projected volume this often, and reads a ConfigMap once in its node's TTL, or once a second. */
+    /** The agent refreshes a pod's projected volume this often, and reads the root CA once a second or, if its node has a TTL, once an hour. */
     private static final Duration VOLUME_REFRESH = Duration.ofMinutes(1);
 
     private static final Duration CONFIG_MAP_CACHE = Duration.ofSeconds(1);
+    private static final Duration ROOT_CA_TTL = Duration.ofHours(1);
 
     private final ApiClient api;
     private final NodeManifests manifests;
@@ -46,9 +47,7 @@ final class SimulatedPods implements ListWatch.Listener {
         String uid = metadata.path("uid").asString();
         PodState pod = pods.get(uid);
         boolean terminating = deleted || metadata.has("deletionTimestamp");
-        if (!configMapTtl.equals(CONFIG_MAP_CACHE)) {
-            rootCaReadNanos.remove(metadata.path("namespace").asString());
-        }
+
         if (pod == null && !deleted) {
             pod = new PodState(new PodRef(
                     metadata.path("namespace").asString(),
@@ -71,7 +70,7 @@ final class SimulatedPods implements ListWatch.Listener {
     void nodeChanged(JsonNode node, boolean deleted) {
         long seconds =
                 node.at("/metadata/annotations/node.alpha.kubernetes.io~1ttl").asLong(0);
-        configMapTtl = seconds > 0 ? Duration.ofSeconds(seconds) : CONFIG_MAP_CACHE;
+        configMapTtl = seconds > 0 ? ROOT_CA_TTL : CONFIG_MAP_CACHE;
     }
 
     private CompletableFuture<?> start(PodState pod) {
@@ -97,10 +96,13 @@ final class SimulatedPods implements ListWatch.Listener {
         if (pod.stopping) {
             return CompletableFuture.completedFuture(null);
         }
-        api.after(VOLUME_REFRESH, () -> {
-            var unused = refreshVolume(pod);
-        });
-        String namespace = pod.ref.namespace();
+        return readRootCa(pod.ref.namespace())
+                .thenRun(() -> api.after(VOLUME_REFRESH, () -> {
+                    var unused = refreshVolume(pod);
+                }));
+    }
+
+    private CompletableFuture<?> readRootCa(String namespace) {
         long now = System.nanoTime();
         Long read = rootCaReadNanos.get(namespace);
         if (read != null && now - read < configMapTtl.toNanos()) {

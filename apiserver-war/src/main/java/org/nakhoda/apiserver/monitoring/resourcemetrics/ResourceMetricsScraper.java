@@ -7,6 +7,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.apiserver.background.BackgroundLoop;
 import org.nakhoda.apiserver.registry.VirtualResourceHandler;
@@ -17,7 +19,7 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Asks the agents of all ready nodes every ten seconds what their containers use. Only the leading master does, and the
+ * Asks the agents of all ready nodes every ten seconds (thirty in a large cluster) what their containers use. Only the leading master does, and the
  * others send it what they are asked: so each node measures once, however many masters there are, and autoscalers, which work
  * beside the leader, find the figures without a way. Were it only done once somebody asks, the first to ask would find
  * nothing, and there would be no hour to look back on. A new leader has figures after two rounds.
@@ -28,6 +30,12 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class ResourceMetricsScraper {
     private static final Logger LOG = LoggerFactory.getLogger(ResourceMetricsScraper.class);
+    /** A larger cluster is scraped in up to {@link #MAX_SHARDS} parts, one in each round. */
+    private static final int NODES_PER_ROUND = 500;
+
+    /** Measurements are current for four rounds. */
+    private static final int MAX_SHARDS = 3;
+
     private static final String PAGE = "/metrics/resource";
     private static final Duration PERIOD = Duration.ofSeconds(10);
     /** Shorter than the period, so that no node is asked twice at a time. */
@@ -40,6 +48,7 @@ public final class ResourceMetricsScraper {
     private final ScheduledExecutorService timer;
     private final ResourceMetricsCache measurements = new ResourceMetricsCache();
     private final Set<String> silent = ConcurrentHashMap.newKeySet();
+    private final AtomicInteger rounds = new AtomicInteger();
 
     /** @param executor for tasks that may wait */
     public ResourceMetricsScraper(
@@ -83,10 +92,15 @@ public final class ResourceMetricsScraper {
     /** Asks all at once and waits for none. */
     void round() {
         List<StoredObject> nodes = store.list(ReadyNodes.RESOURCE, "").objects();
-        List<String> names = nodes.stream().map(node -> node.key().name()).toList();
+        Set<String> names = nodes.stream().map(node -> node.key().name()).collect(Collectors.toSet());
         measurements.retain(names);
         silent.retainAll(names);
-        for (String node : ReadyNodes.among(nodes)) {
+        int shards = Math.min(MAX_SHARDS, 1 + nodes.size() / NODES_PER_ROUND);
+        int shard = Math.floorMod(rounds.getAndIncrement(), shards);
+        List<StoredObject> due = nodes.stream()
+                .filter(node -> Math.floorMod(node.key().name().hashCode(), shards) == shard)
+                .toList();
+        for (String node : ReadyNodes.among(due)) {
             agents.read(node, PAGE, LIMIT)
                     .thenAccept(page ->
                             measurements.learn(node, AgentResourceMetrics.of(page, clock.instant()), clock.instant()))

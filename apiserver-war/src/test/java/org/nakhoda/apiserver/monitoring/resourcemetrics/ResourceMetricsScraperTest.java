@@ -77,6 +77,20 @@ class ResourceMetricsScraperTest {
     }
 
     @Test
+    void a_large_cluster_is_scraped_once_in_three_rounds() {
+        for (int number = 0; number < 1200; number++) {
+            node("node-" + number, "True");
+        }
+
+        metrics.round();
+        assertThat(asked).hasSizeBetween(300, 500);
+        metrics.round();
+        metrics.round();
+
+        assertThat(asked).hasSize(1200).doesNotHaveDuplicates();
+    }
+
+    @Test
     void who_ceases_to_lead_forgets() {
         node("quick", "True");
         round(10);

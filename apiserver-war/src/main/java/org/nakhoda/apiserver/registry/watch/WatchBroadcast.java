@@ -19,6 +19,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.db.store.WatchStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The changes of one resource for all nodes, encoded and compressed once. A node then costs one write for each block of changes, however many
@@ -26,6 +28,7 @@ import org.nakhoda.db.store.WatchStream;
  */
 final class WatchBroadcast {
 
+    private static final Logger LOG = LoggerFactory.getLogger(WatchBroadcast.class);
     private static final Duration COLLECT_PER_READER = Duration.ofMillis(2);
     private static final Duration LONGEST_COLLECT = Duration.ofMillis(500);
 
@@ -38,6 +41,9 @@ final class WatchBroadcast {
     private static final long RETAINED_BYTES = 16 << 20;
     private static final int EVENTS_PER_BLOCK = 256;
     private static final int STORED_BYTES_PER_BLOCK = 1 << 20;
+    /** After these, the timer's other tasks have their turn. */
+    private static final int BLOCKS_PER_TURN = 8;
+
     private static final int PIECE_BYTES = 64 * 1024;
 
     private final WatchStream changes;
@@ -100,10 +106,11 @@ final class WatchBroadcast {
         synchronized (publishing) {
             try {
                 WatchStream.Batch batch;
+                int turn = 0;
                 do {
                     batch = changes.drain(EVENTS_PER_BLOCK, STORED_BYTES_PER_BLOCK);
                     append(CompressedEventBlock.of(batch.events(), encoder), batch.upTo());
-                } while (!batch.events().isEmpty());
+                } while (!batch.events().isEmpty() && ++turn < BLOCKS_PER_TURN);
                 if (batch.state() != WatchStream.State.OPEN) {
                     close();
                 } else if (!subscribed.getAndSet(true)) {
@@ -111,6 +118,10 @@ final class WatchBroadcast {
                 }
             } catch (ApiException notEncodable) {
                 // each client meets it again in its own stream, and is told there
+                close();
+            } catch (RuntimeException e) {
+                // the drained events are lost, so the clients must resume from the store
+                LOG.error("Failed to publish changes to the nodes' watches, which will reconnect", e);
                 close();
             }
         }

@@ -14,8 +14,8 @@ import java.time.Duration;
  */
 public record TransportLimits(int connections, int requests, int tunnels, Room idle, Room arriving, Room unread) {
     public static final TransportLimits DEFAULT = new TransportLimits(
-            // one for each 128 KiB of heap; a node agent has about ten
-            (int) Math.max(20_000, Math.min(100_000, Runtime.getRuntime().maxMemory() >> 17)),
+            // one for each 40 KiB of heap; a node agent has about ten
+            (int) Math.max(20_000, Math.min(100_000, Runtime.getRuntime().maxMemory() / (40 << 10))),
             100_000,
             2_000,
             new Room(128 << 20, Duration.ofMinutes(5)),

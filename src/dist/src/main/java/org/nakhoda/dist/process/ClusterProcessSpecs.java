@@ -212,7 +212,7 @@ public final class ClusterProcessSpecs {
                 "-XX:MinHeapFreeRatio=40",
                 "-XX:MaxHeapFreeRatio=50",
                 "-XX:-G1UseAdaptiveIHOP",
-                "-XX:InitiatingHeapOccupancyPercent=70",
+                "-XX:InitiatingHeapOccupancyPercent=60",
                 "-XX:G1PeriodicGCInterval=60000",
                 // a cluster's work runs through much code and data, and in a virtual machine each TLB miss costs twice
                 "-XX:+UseTransparentHugePages",
@@ -220,6 +220,8 @@ public final class ClusterProcessSpecs {
                 // Under load, hundreds of workers would starve the few threads that all requests depend on. Needs root.
                 "-XX:ThreadPriorityPolicy=1",
                 "-XX:JavaPriority10_To_OSPriority=-10",
+                // the collector and the compiler: marking that falls behind ends in a full collection
+                "-XX:JavaPriority9_To_OSPriority=-10",
                 // whenever 15 % of this are newly compiled, the whole heap is marked
                 "-XX:ReservedCodeCacheSize=1g",
 

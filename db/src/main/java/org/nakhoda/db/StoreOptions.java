@@ -44,9 +44,9 @@ public record StoreOptions(
                 256,
                 10_000,
                 100_000,
-                64L << 20,
+                Math.min(64L << 20, Runtime.getRuntime().maxMemory() / 12),
                 10_000,
-                Runtime.getRuntime().maxMemory() / 2,
+                objectBytesOf(Runtime.getRuntime().maxMemory()),
                 new HistoryRetention(Duration.ofDays(7), 100_000, 2L << 30),
                 50_000,
                 Duration.ofSeconds(30),
@@ -54,6 +54,11 @@ public record StoreOptions(
                 Duration.ofMillis(650),
                 Duration.ofSeconds(20),
                 DocumentEncryption.NONE);
+    }
+
+    /** Half of the heap, or less if it is under 512 MiB: the server itself needs a fixed amount. */
+    private static long objectBytesOf(long heap) {
+        return Math.min(heap / 2, Math.max(heap / 8, (heap - (192L << 20)) * 4 / 5));
     }
 
     public StoreOptions withRing(int events, long bytes) {

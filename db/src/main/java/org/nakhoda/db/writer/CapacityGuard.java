@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.db.memory.ClusterStateSnapshot;
@@ -36,6 +37,8 @@ public final class CapacityGuard {
     private volatile long objectBytes;
     private final long objectLimit;
     private boolean memoryLow;
+    private final BooleanSupplier heapPressure;
+    private boolean heapFull;
     private final AtomicLong rejected = new AtomicLong();
 
     /**
@@ -43,6 +46,11 @@ public final class CapacityGuard {
      * @param objectLimit how many bytes of {@link StoredObject#heapBytes} all current objects may take
      */
     public CapacityGuard(Supplier<Optional<Path>> directory, long objectLimit) {
+        this(directory, objectLimit, HeapPressure.ofThisProcess());
+    }
+
+    CapacityGuard(Supplier<Optional<Path>> directory, long objectLimit, BooleanSupplier heapPressure) {
+        this.heapPressure = heapPressure;
         this.directory = directory;
         this.quota = new ObjectMemoryQuota(objectLimit);
         this.objectLimit = objectLimit;
@@ -81,6 +89,22 @@ public final class CapacityGuard {
         }
     }
 
+    /** Connections, watches and queues share the heap with the objects, and may leave these less than their limit. */
+    private void checkHeap() {
+        if (heapPressure.getAsBoolean() == heapFull) {
+            return;
+        }
+        heapFull = !heapFull;
+        if (heapFull) {
+            // small namespaces keep a little room
+            quota.setLimit(Math.min(objectLimit, quota.total() + objectLimit / 64));
+            LOG.error("The heap is nearly full, so growth is rejected. Delete objects, or raise master-heap");
+        } else {
+            quota.setLimit(objectLimit);
+            LOG.info("The heap has room again, accepting growth");
+        }
+    }
+
     /** Asks the file system. One that does not answer counts as having room. */
     boolean checkDisk() {
         boolean low = directory
@@ -103,6 +127,7 @@ public final class CapacityGuard {
     /** Fails the writes that have no room, and returns the others. */
     List<PendingWrite> admit(List<PendingWrite> batch, ClusterStateSnapshot state) {
         checkDisk();
+        checkHeap();
         quota.beginBatch();
         List<PendingWrite> admitted = new ArrayList<>(batch.size());
         Set<ResourceKey> changed = new HashSet<>();

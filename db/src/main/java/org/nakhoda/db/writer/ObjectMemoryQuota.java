@@ -59,7 +59,7 @@ final class ObjectMemoryQuota {
         }
     }
 
-    private final long limit;
+    private long limit;
     private final long allowance;
     private final Map<StorageChargeAccount, Usage> used = new HashMap<>();
     private long total;
@@ -72,6 +72,11 @@ final class ObjectMemoryQuota {
     ObjectMemoryQuota(long limit) {
         this.limit = limit;
         this.allowance = limit / 8;
+    }
+
+    /** Leaves the allowance, and so every charge, as it is. */
+    void setLimit(long bytes) {
+        limit = bytes;
     }
 
     void recount(ClusterStateSnapshot state) {

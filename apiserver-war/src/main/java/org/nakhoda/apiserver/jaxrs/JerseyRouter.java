@@ -19,7 +19,6 @@ import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.ApiRouter;
 import org.nakhoda.apiserver.request.ErrorResponses;
-import org.nakhoda.apiserver.request.FlowControl;
 import org.nakhoda.apiserver.request.ResourcePath;
 import org.nakhoda.apiserver.request.RoutingResult;
 import org.nakhoda.apiserver.request.UriDecoder;
@@ -60,19 +59,19 @@ final class JerseyRouter implements ApiRouter {
     @Override
     public RoutingResult handleOrQueue(ApiRequest request) {
         RequestState first = route(request, RequestState.Mode.QUEUEING);
-        return first.ticket()
-                .<RoutingResult>map(ticket -> new RoutingResult.Queued(ticket, () -> resume(request, first, ticket)))
+        return first.queuePlace()
+                .<RoutingResult>map(place -> new RoutingResult.Queued(place.ticket(), () -> resume(request, place)))
                 .orElseGet(() -> new RoutingResult.Handled(first.response().orElseThrow()));
     }
 
     /** Routes the request again, so that its credentials are checked as they are after the wait. */
-    private ApiResponse resume(ApiRequest request, RequestState queued, FlowControl.Ticket ticket) {
+    private ApiResponse resume(ApiRequest request, RequestState.QueuePlace queued) {
         try {
             return route(request, RequestState.Mode.BLOCKING, state -> state.resume(queued))
                     .response()
                     .orElseThrow();
         } finally {
-            ticket.cancel();
+            queued.ticket().cancel();
         }
     }
 

@@ -116,12 +116,15 @@ public final class RequestState {
     }
 
     /** Present if the request was queued for a seat. */
-    public Optional<FlowControl.Ticket> ticket() {
-        return Optional.ofNullable(ticket);
+    public Optional<QueuePlace> queuePlace() {
+        return Optional.ofNullable(ticket).map(held -> new QueuePlace(flow, held, startNanos));
     }
 
+    /** All that a queued request keeps of its state, which would hold on to Jersey's routing context. */
+    public record QueuePlace(FlowControl.Flow flow, FlowControl.Ticket ticket, long startNanos) {}
+
     /** Takes over the place of a request that was queued. */
-    public void resume(RequestState queued) {
+    public void resume(QueuePlace queued) {
         flow = queued.flow;
         ticket = queued.ticket;
         startNanos = queued.startNanos;

@@ -170,9 +170,9 @@ class BackupTest extends BackupFixture {
             pipe.write(backup, 0, backup.length * 3 / 4);
             pipe.flush();
 
-            // when its connection is killed in the middle
-            Eventually.holds(() -> number("select count(pg_terminate_backend(pid)) from pg_stat_activity"
-                            + " where state = 'idle in transaction' and query like 'insert into nakhoda.%'")
+            // when its connection is killed after it has inserted objects
+            Eventually.holds(() -> number("select count(pg_terminate_backend(pid)) from pg_locks"
+                            + " where relation = 'nakhoda.current_object'::regclass and mode = 'RowExclusiveLock'")
                     > 0);
             pipe.write(backup, backup.length * 3 / 4, backup.length - backup.length * 3 / 4);
         } catch (IOException e) {

@@ -7,6 +7,8 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.nakhoda.bench.cluster.LoadScenario;
 import org.nakhoda.bench.cluster.LoadWorkload;
 import org.nakhoda.bench.measure.Delays;
@@ -26,6 +28,7 @@ public final class ClusterLoad {
     private final List<Long> pids;
     private final List<Path> directories;
     private final RequestStats stats = new RequestStats();
+    private final Queue<String> latencies = new ConcurrentLinkedQueue<>();
     private Sample previous;
 
     private record Sample(long nanos, ResourceUsage usage, double ownCpuSeconds, long rejected, long watchBytes) {}
@@ -57,11 +60,9 @@ public final class ClusterLoad {
                     cluster.token(),
                     workload,
                     load.stats)) {
-                try {
-                    load.run(scenario);
-                } finally {
-                    load.stats.print(System.out);
-                }
+                // also after a failure or Ctrl-C, for a large run takes hours
+                Runtime.getRuntime().addShutdownHook(new Thread(load::printLatencies));
+                load.run(scenario);
             } finally {
                 cluster.deleteNodes();
             }
@@ -83,15 +84,23 @@ public final class ClusterLoad {
         report("until all pods run");
         scenario.awaitControllers();
         report("until the controllers are done");
+        latencies.add("\nUntil the controllers are done:\n" + stats.takeLatencies());
         Thread.sleep(QUIET.toMillis());
         report("a quiet minute");
         Delays startLatency = scenario.startSinglePods(() -> {});
         report("single pods");
+        latencies.add("\nThe quiet minute and single pods:\n" + stats.takeLatencies());
+        latencies.add("\npod start at 20 pods a second, median / p99 / longest: " + startLatency + "\n");
         scenario.updateApplications();
         report("rolling update");
         scenario.deleteApplications();
         report("deletion");
-        System.out.printf("%npod start at 20 pods a second, median / p99 / longest: %s%n", startLatency);
+    }
+
+    private void printLatencies() {
+        latencies.forEach(System.out::print);
+        System.out.printf("%nThe rest of the run:%n");
+        stats.print(System.out);
     }
 
     private Sample sample() throws IOException {

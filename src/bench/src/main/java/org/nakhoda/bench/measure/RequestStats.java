@@ -3,6 +3,7 @@ package org.nakhoda.bench.measure;
 import java.io.PrintStream;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
@@ -78,10 +79,18 @@ public final class RequestStats {
         return watchBytes.sum();
     }
 
+    /** A table of the requests since the last call. */
+    public String takeLatencies() {
+        StringBuilder table = new StringBuilder("\n| request | count | median / p99 / longest |\n|---|---|---|\n");
+        for (String operation : new TreeSet<>(latencies.keySet())) {
+            Delays delays = latencies.remove(operation);
+            table.append("| %s | %d | %s |\n".formatted(operation, delays.count(), delays));
+        }
+        return table.toString();
+    }
+
     public void print(PrintStream out) {
-        out.printf("%n| request | count | median / p99 / longest |%n|---|---|---|%n");
-        new TreeMap<>(latencies)
-                .forEach((operation, delays) -> out.printf("| %s | %d | %s |%n", operation, delays.count(), delays));
+        out.print(takeLatencies());
         if (!problems.isEmpty()) {
             out.printf("%n| problem | count | first example |%n|---|---|---|%n");
             new TreeMap<>(problems)

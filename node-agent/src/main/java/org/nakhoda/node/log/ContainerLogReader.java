@@ -26,8 +26,9 @@ public final class ContainerLogReader {
         long next = end;
         // each entry is found by the line feed before it, from the end to the beginning
         for (long start = startBefore(file, next); ; start = startBefore(file, next)) {
-            boolean ends =
-                    entryAt(file, start, next).map(line -> !line.partial()).orElse(true);
+            // the last entry ends a line even if it is partial
+            boolean ends = next == end
+                    || entryAt(file, start, next).map(line -> !line.partial()).orElse(true);
             if (ends && next > start && left-- == 0) {
                 return next;
             }

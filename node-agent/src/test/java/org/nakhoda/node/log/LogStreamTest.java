@@ -108,6 +108,14 @@ class LogStreamTest {
     }
 
     @Test
+    void anUnfinishedLastLineCountsForTheTail() throws Exception {
+        Files.writeString(log, LOG + "2026-01-01T00:00:06Z stdout P a\n2026-01-01T00:00:06Z stdout P b\n");
+
+        assertThat(read(options(false, 1L, null, null))).isEqualTo("ab");
+        assertThat(read(options(false, 2L, null, null))).isEqualTo("\nab");
+    }
+
+    @Test
     void timesStandOnceBeforeEachLine() throws Exception {
         assertThat(read(options(true, null, null, null)))
                 .startsWith("2026-01-01T00:00:01.000000001Z one\n2026-01-01T00:00:02Z two\n"

@@ -38,6 +38,7 @@ public final class HttpProbe {
     private static final int LONGEST_LINE = 8192;
     private static final int MOST_HEADERS = 200;
     private static final int MOST_REQUESTS = 10;
+    private static final int MAX_BODY_BYTES = 1024;
     private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
     private static final Pattern HOST = Pattern.compile("[-\\w.:%\\[\\]]+");
     private static final Pattern HEADER_NAME = Pattern.compile("[-\\w!#$%&'*+.^`|~]+");
@@ -130,8 +131,11 @@ public final class HttpProbe {
         return status >= 200 && status < 400;
     }
 
-    /** @param location of a redirect, which in the last answer is one to another host */
-    public record Response(int status, Optional<String> location) {}
+    /**
+     * @param location of a redirect, which in the last response is one to another host
+     * @param body the start of a redirect's body, if its length is declared
+     */
+    public record Response(int status, Optional<String> location, String body) {}
 
     /** @throws IOException if there is no answer, or none in time, or no end of redirects */
     public static Response get(Target first, Duration timeout) throws IOException {
@@ -187,7 +191,7 @@ public final class HttpProbe {
             socket.getOutputStream().flush();
             InputStream in = new BufferedInputStream(socket.getInputStream());
             int status = status(line(in));
-            return new Response(status, REDIRECTS.contains(status) ? location(in) : Optional.empty());
+            return REDIRECTS.contains(status) ? redirect(status, in) : new Response(status, Optional.empty(), "");
         }
     }
 
@@ -204,7 +208,7 @@ public final class HttpProbe {
         Map<String, String> byName = new java.util.LinkedHashMap<>();
         String literal = target.host.contains(":") ? "[" + target.host + "]" : target.host;
         byName.put("host", "Host: " + literal + ":" + target.port);
-        byName.put("user-agent", "User-Agent: kube-probe/1.36");
+        byName.put("user-agent", "User-Agent: kube-probe/1.37");
         byName.put("accept", "Accept: */*");
         List<String> more = new ArrayList<>();
         for (Map.Entry<String, String> header : target.headers) {
@@ -220,16 +224,21 @@ public final class HttpProbe {
         return request.append("Connection: close\r\n\r\n").toString();
     }
 
-    private static Optional<String> location(InputStream in) throws IOException {
+    private static Response redirect(int status, InputStream in) throws IOException {
+        Optional<String> location = Optional.empty();
+        int length = 0;
         String header = line(in);
         for (int count = 0; !header.isEmpty() && count < MOST_HEADERS; count++) {
             String[] sides = header.split(":", 2);
-            if (sides.length == 2 && sides[0].equalsIgnoreCase("location")) {
-                return Optional.of(sides[1].strip());
+            String value = sides.length == 2 ? sides[1].strip() : "";
+            if (location.isEmpty() && sides.length == 2 && sides[0].equalsIgnoreCase("location")) {
+                location = Optional.of(value);
+            } else if (sides[0].equalsIgnoreCase("content-length") && value.matches("[0-9]{1,9}")) {
+                length = Math.min(Integer.parseInt(value), MAX_BODY_BYTES);
             }
             header = line(in);
         }
-        return Optional.empty();
+        return new Response(status, location, new String(in.readNBytes(length), StandardCharsets.UTF_8));
     }
 
     private static String line(InputStream in) throws IOException {

@@ -95,7 +95,7 @@ final class ProbeRunner {
                     ? new Result(
                             true,
                             response.location()
-                                    .map(to -> "Probe terminated redirects, at: " + to)
+                                    .map(to -> "Probe terminated redirects, Response body: " + response.body())
                                     .orElse(""))
                     : new Result(false, "HTTP probe failed with statuscode: " + status);
         } catch (IOException e) {

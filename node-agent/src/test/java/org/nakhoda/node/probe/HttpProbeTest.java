@@ -1,5 +1,6 @@
 package org.nakhoda.node.probe;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -37,7 +38,8 @@ class HttpProbeTest {
             if (location != null) {
                 exchange.getResponseHeaders().add("Location", location);
             }
-            exchange.sendResponseHeaders(location == null ? 500 : 302, -1);
+            exchange.sendResponseHeaders(location == null ? 500 : 302, 5);
+            exchange.getResponseBody().write("moved".getBytes(UTF_8));
             exchange.close();
         });
         server.start();
@@ -61,7 +63,8 @@ class HttpProbeTest {
 
     @Test
     void another_host_is_not_asked() throws IOException {
-        assertThat(get("/away")).isEqualTo(new HttpProbe.Response(302, Optional.of("http://elsewhere.invalid/")));
+        assertThat(get("/away"))
+                .isEqualTo(new HttpProbe.Response(302, Optional.of("http://elsewhere.invalid/"), "moved"));
     }
 
     @Test

@@ -45,7 +45,8 @@ public final class EmptyDirs {
             made = true;
         }
         if (made) {
-            FileModes.set(directory, 0777);
+            // the root of a tmpfs is sticky, as in Kubernetes
+            FileModes.set(directory, medium(source).equals(MEMORY) ? 01777 : 0777);
             if (group.isPresent()) {
                 FsGroupOwnership.giveDirectory(directory, group.get());
             }

@@ -1,12 +1,12 @@
 package org.nakhoda.controllers.cronjob;
 
 import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
-import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.Optional;
+import org.nakhoda.api.batch.CronTimeZones;
 import org.nakhoda.api.batch.CronTimetable;
 import org.nakhoda.client.meta.Timestamps;
 
@@ -72,12 +72,12 @@ record CronJobSchedule(Optional<ZonedDateTime> last, int missed, Optional<ZonedD
     /** Where the CronJob's clock is. */
     static ZoneId zone(CronJob cronJob) throws InvalidScheduleException {
         String name = cronJob.getSpec().getTimeZone();
-        try {
-            return name == null || name.isEmpty() ? ZoneOffset.UTC : ZoneId.of(name);
-        } catch (DateTimeException e) {
-            throw new InvalidScheduleException(
-                    "UnknownTimeZone", "invalid timeZone: \"" + name + "\": unknown time zone " + name);
+        if (name == null || name.isEmpty()) {
+            return ZoneOffset.UTC;
         }
+        return CronTimeZones.find(name)
+                .orElseThrow(() -> new InvalidScheduleException(
+                        "UnknownTimeZone", "invalid timeZone: \"" + name + "\": unknown time zone " + name));
     }
 
     private static CronTimetable times(String schedule) throws InvalidScheduleException {

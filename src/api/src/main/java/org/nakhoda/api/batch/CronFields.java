@@ -29,7 +29,7 @@ record CronFields(long minutes, long hours, long days, long months, long weekday
                 bits[2],
                 bits[3],
                 bits[4],
-                CronSchedule.isAll(parts[2]) || CronSchedule.isAll(parts[4]));
+                CronSchedule.hasWildcard(parts[2]) || CronSchedule.hasWildcard(parts[4]));
     }
 
     private static boolean has(long bits, int number) {

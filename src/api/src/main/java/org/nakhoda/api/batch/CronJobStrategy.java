@@ -1,6 +1,5 @@
 package org.nakhoda.api.batch;
 
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import org.nakhoda.api.catalogue.JsonTreeAccessors;
@@ -111,7 +110,7 @@ final class CronJobStrategy extends ObjectStrategy {
         } else if (zone.equalsIgnoreCase("Local")) {
             errors.invalid(
                     path, zone, "timeZone must be an explicit time zone as defined in https://www.iana.org/time-zones");
-        } else if (!ZoneId.getAvailableZoneIds().contains(zone)) {
+        } else if (CronTimeZones.find(zone).isEmpty()) {
             errors.invalid(path, zone, "unknown time zone " + zone);
         }
     }

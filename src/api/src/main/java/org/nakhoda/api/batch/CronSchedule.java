@@ -2,6 +2,8 @@ package org.nakhoda.api.batch;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
+import org.nakhoda.api.apiextensions.DurationFormatParser;
 
 /** The syntax of schedules: five fields of lists, ranges and steps, or a word such as {@code @daily}. */
 final class CronSchedule {
@@ -26,20 +28,20 @@ final class CronSchedule {
             if (named >= 0) {
                 return least + named;
             }
-            return text.matches("[0-9]{1,4}") ? Integer.parseInt(text) : -1;
+            return text.matches("\\+?0*[0-9]{1,9}") ? Integer.parseInt(text) : -1;
         }
 
         /** The numbers that a sound part of a schedule names, one bit for each. */
         long bits(String part) {
             long bits = 0;
-            for (String range : part.split(",", -1)) {
+            for (String range : ranges(part)) {
                 String[] stepped = range.split("/", -1);
                 int step = stepped.length == 2 ? Integer.parseInt(stepped[1]) : 1;
                 String[] ends = stepped[0].split("-", -1);
-                boolean all = isAll(stepped[0]);
+                boolean all = isAll(ends[0]);
                 int from = all ? least : number(ends[0]);
                 int to = all || ends.length == 1 && stepped.length == 2 ? most : number(ends[ends.length - 1]);
-                for (int i = from; i <= to; i += step) {
+                for (long i = from; i <= to; i += step) {
                     bits |= 1L << i;
                 }
             }
@@ -47,14 +49,27 @@ final class CronSchedule {
         }
     }
 
-    static boolean isAll(String span) {
+    /** As in Kubernetes, empty entries of a list are skipped. */
+    private static List<String> ranges(String part) {
+        return Stream.of(part.split(",", -1)).filter(range -> !range.isEmpty()).toList();
+    }
+
+    /** Whether a valid part has a wildcard without a step above 1. A field for days that has one leaves the choice to the other. */
+    static boolean hasWildcard(String part) {
+        return ranges(part).stream()
+                .map(range -> range.split("/", -1))
+                .anyMatch(stepped -> isAll(stepped[0].split("-", -1)[0])
+                        && (stepped.length == 1 || Integer.parseInt(stepped[1]) == 1));
+    }
+
+    private static boolean isAll(String span) {
         return span.equals("*") || span.equals("?");
     }
 
     /** Null if {@code schedule} can be followed, else why not. */
     static String fault(String schedule) {
         if (schedule.startsWith("@every ")) {
-            return schedule.substring(7).matches("([0-9]+(\\.[0-9]+)?(h|m|s|ms))+") ? null : "failed to parse duration";
+            return DurationFormatParser.parseGo(schedule.substring(7)).isPresent() ? null : "failed to parse duration";
         }
         if (schedule.startsWith("@")) {
             return CronTimetable.WORDS.containsKey(schedule) ? null : "unrecognized descriptor: " + schedule;
@@ -64,7 +79,7 @@ final class CronSchedule {
             return "expected exactly 5 fields, found " + parts.length + ": minute hour day-of-month month day-of-week";
         }
         for (int i = 0; i < parts.length; i++) {
-            for (String range : parts[i].split(",", -1)) {
+            for (String range : ranges(parts[i])) {
                 String fault = fault(FIELDS.get(i), range);
                 if (fault != null) {
                     return fault;
@@ -80,13 +95,13 @@ final class CronSchedule {
         if (stepped.length > 2) {
             return "too many slashes: " + range;
         }
-        if (stepped.length == 2 && !stepped[1].matches("0*[1-9][0-9]{0,3}")) {
+        if (stepped.length == 2 && !stepped[1].matches("\\+?0*[1-9][0-9]{0,8}")) {
             return "step of range should be a positive number: " + range;
         }
-        if (isAll(span)) {
+        String[] ends = span.split("-", -1);
+        if (isAll(ends[0])) {
             return null;
         }
-        String[] ends = span.split("-", -1);
         if (ends.length > 2) {
             return "too many hyphens: " + range;
         }

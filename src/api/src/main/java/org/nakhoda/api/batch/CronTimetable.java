@@ -5,8 +5,7 @@ import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import org.nakhoda.api.apiextensions.DurationFormatParser;
 
 /** The times at which a cron job's schedule is due, in the zone of the time that is asked about. */
 public interface CronTimetable {
@@ -42,23 +41,11 @@ public interface CronTimetable {
 
     /** Due again and again after the same time, counted from wherever one begins. */
     record Interval(Duration length) implements CronTimetable {
-        private static final Pattern PART = Pattern.compile("([0-9]+(?:\\.[0-9]+)?)(h|ms|m|s)");
+
         private static final Duration SHORTEST = Duration.ofSeconds(1);
 
         static Duration parse(String text) {
-            Duration sum = Duration.ZERO;
-            Matcher parts = PART.matcher(text);
-            while (parts.find()) {
-                double unit =
-                        switch (parts.group(2)) {
-                            case "h" -> 3_600_000;
-                            case "m" -> 60_000;
-                            case "s" -> 1000;
-                            default -> 1;
-                        };
-                sum = sum.plusMillis((long) (Double.parseDouble(parts.group(1)) * unit));
-            }
-            Duration whole = sum.truncatedTo(ChronoUnit.SECONDS);
+            Duration whole = DurationFormatParser.parseGo(text).orElseThrow().truncatedTo(ChronoUnit.SECONDS);
             return whole.compareTo(SHORTEST) < 0 ? SHORTEST : whole;
         }
 

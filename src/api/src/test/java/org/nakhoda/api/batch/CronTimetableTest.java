@@ -3,6 +3,8 @@ package org.nakhoda.api.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -20,6 +22,12 @@ class CronTimetableTest {
                 "0 0 13 * fri       | 2026-03-01T00:00Z    | 2026-03-06T00:00Z",
                 "0 0 13 * ?         | 2026-03-01T00:00Z    | 2026-03-13T00:00Z",
                 "0 0 29 2 *         | 2026-03-01T00:00Z    | 2028-02-29T00:00Z",
+                "0 3,15, * * *      | 2026-03-01T04:00Z    | 2026-03-01T15:00Z",
+                "+5 *-3 * * *       | 2026-03-01T04:00Z    | 2026-03-01T04:05Z",
+                "0 0 */1 * fri      | 2026-03-01T00:00Z    | 2026-03-06T00:00Z",
+                "0 0 5,* * fri      | 2026-03-01T00:00Z    | 2026-03-06T00:00Z",
+                "0 0 */2 * fri      | 2026-03-01T00:00Z    | 2026-03-03T00:00Z",
+                "@every .5h         | 2026-03-01T10:00Z    | 2026-03-01T10:30Z",
                 "@monthly           | 2026-12-02T00:00Z    | 2027-01-01T00:00Z",
                 "@every 1h30m       | 2026-03-01T10:00Z    | 2026-03-01T11:30Z",
                 "30 2 * * *         | 2026-03-28T12:00+01:00[Europe/Berlin] | 2026-03-30T02:30+02:00[Europe/Berlin]",
@@ -27,6 +35,22 @@ class CronTimetableTest {
             })
     void tellsWhenItIsDueNext(String schedule, ZonedDateTime after, ZonedDateTime next) {
         assertThat(CronTimetable.of(schedule).next(after)).contains(next);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "EST, -05:00",
+        "MST, -07:00",
+        "HST, -10:00",
+        "GMT+0, Z",
+        "GMT-0, Z",
+        "ROC, +08:00",
+        "Europe/Berlin, +02:00"
+    })
+    void knowsEveryIanaZone(String name, ZoneOffset inJuly) {
+        assertThat(CronTimeZones.find(name).orElseThrow().getRules().getOffset(Instant.parse("2026-07-01T00:00:00Z")))
+                .isEqualTo(inJuly);
+        assertThat(CronTimeZones.find(name + "x")).isEmpty();
     }
 
     @Test

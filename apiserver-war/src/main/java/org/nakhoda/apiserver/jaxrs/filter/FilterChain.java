@@ -28,7 +28,8 @@ public final class FilterChain {
                 new FlowControlFilter(services.flowControl()),
                 new AuthorizationFilter(services.authorizer()),
                 new AggregationFilter(services.aggregation()),
-                new DeclaredMethodFilter());
+                new DeclaredMethodFilter(),
+                new TimeoutParameterFilter());
     }
 
     public void registerWith(ResourceConfig application) {

@@ -15,16 +15,19 @@ import org.nakhoda.db.store.ClusterStore;
 
 /**
  * Answers {@code pods/exec}, {@code pods/attach} and {@code pods/portforward} with a connection to the agent of the pod's node.
- *
- * <p>SPDY/3.1 and the older WebSocket channel protocols go through. A client that offers only newer ones is refused, upon
- * which it falls back to SPDY.
+ * The agent speaks SPDY/3.1 and the WebSocket protocols.
  */
 public final class PodStreamsHandler {
     public static final List<String> SUBRESOURCES =
             Arrays.stream(StreamKind.values()).map(StreamKind::subresource).toList();
 
-    private static final Set<String> WEBSOCKET_PROTOCOLS =
-            Set.of("v4.channel.k8s.io", "v4.base64.channel.k8s.io", "channel.k8s.io", "base64.channel.k8s.io");
+    private static final Set<String> WEBSOCKET_PROTOCOLS = Set.of(
+            "v5.channel.k8s.io",
+            "SPDY/3.1+portforward.k8s.io",
+            "v4.channel.k8s.io",
+            "v4.base64.channel.k8s.io",
+            "channel.k8s.io",
+            "base64.channel.k8s.io");
 
     private final ClusterStore store;
     private final AgentDialer dialer;

@@ -99,12 +99,18 @@ class UpgradeTunnelTest {
     }
 
     @Test
-    void refuses_web_sockets_of_newer_protocols_so_that_clients_fall_back() throws Exception {
+    void passes_on_the_known_web_socket_protocols_and_refuses_others() throws Exception {
         String webSocket = RawHttp1Client.WEBSOCKET + "Sec-WebSocket-Protocol: ";
 
-        assertThat(answer("GET", EXEC, webSocket + "v5.channel.k8s.io\r\n")).startsWith("HTTP/1.1 403");
-        assertThat(answer("GET", "echo/portforward", webSocket + "SPDY/3.1+portforward.k8s.io\r\n"))
-                .startsWith("HTTP/1.1 403");
+        assertThat(answer("GET", EXEC, webSocket + "v6.channel.k8s.io\r\n")).startsWith("HTTP/1.1 403");
+        assertThat(answer("GET", EXEC, webSocket + "v5.channel.k8s.io\r\n")).startsWith("HTTP/1.1 101");
+    }
+
+    @Test
+    void passes_on_port_forwarding_in_a_web_socket() throws Exception {
+        String headers = RawHttp1Client.WEBSOCKET + "Sec-WebSocket-Protocol: SPDY/3.1+portforward.k8s.io\r\n";
+
+        assertThat(answer("GET", "echo/portforward", headers)).startsWith("HTTP/1.1 101");
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.socket.SocketChannel;
+import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.ssl.ClientAuth;
@@ -31,6 +32,9 @@ public final class AgentServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AgentServer.class);
     /** No endpoint reads a body, and it is buffered before the client is authenticated. */
     private static final int MAX_BODY = 16 * 1024;
+
+    /** The command of an exec is in the URL. */
+    private static final int MAX_REQUEST_LINE = 128 * 1024;
 
     private final EventLoopGroup loops =
             new MultiThreadIoEventLoopGroup(2, new DefaultThreadFactory("server", true), EpollIoHandler.newFactory());
@@ -107,7 +111,10 @@ public final class AgentServer implements AutoCloseable {
                         anonymous.add(channel);
                         channel.pipeline()
                                 .addLast("tls", present.newHandler(channel.alloc()))
-                                .addLast("http", new HttpServerCodec())
+                                .addLast(
+                                        "http",
+                                        new HttpServerCodec(
+                                                new HttpDecoderConfig().setMaxInitialLineLength(MAX_REQUEST_LINE)))
                                 .addLast("whole", new HttpObjectAggregator(MAX_BODY))
                                 .addLast(
                                         "requests",

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -61,6 +62,14 @@ final class StreamTunnel extends ChannelInboundHandlerAdapter {
 
     static void open(Channel client, FullHttpRequest request, URI target) {
         byte[] head = head(request, target).getBytes(StandardCharsets.UTF_8);
+        connect(client, target, server -> {
+            server.writeAndFlush(Unpooled.wrappedBuffer(head));
+            relay(client, server);
+        });
+    }
+
+    /** @param connected gets the connection to the server, whose messages go to the client once it is read */
+    static void connect(Channel client, URI target, Consumer<Channel> connected) {
         client.config().setAutoRead(false);
         new Bootstrap()
                 .group(client.eventLoop())
@@ -75,24 +84,22 @@ final class StreamTunnel extends ChannelInboundHandlerAdapter {
                     }
                 })
                 .connect(target.getHost(), target.getPort())
-                .addListener((ChannelFutureListener) connected -> {
-                    if (!connected.isSuccess()) {
+                .addListener((ChannelFutureListener) attempt -> {
+                    if (!attempt.isSuccess()) {
                         LOG.warn(
                                 "Container runtime streaming server does not respond: {}",
-                                connected.cause().toString());
+                                attempt.cause().toString());
                         client.close();
-                        return;
+                    } else if (client.isActive()) {
+                        connected.accept(attempt.channel());
+                    } else {
+                        attempt.channel().close();
                     }
-                    join(client, connected.channel(), head);
                 });
     }
 
-    private static void join(Channel client, Channel server, byte[] head) {
-        if (!client.isActive()) {
-            server.close();
-            return;
-        }
-        server.writeAndFlush(Unpooled.wrappedBuffer(head));
+    /** Ends HTTP on the client's connection, and starts to carry its messages to the server. */
+    static void relay(Channel client, Channel server) {
         client.config().setAutoClose(false).setAutoRead(true);
         server.config().setAutoRead(true);
         client.pipeline().addLast(new StreamTunnel(server, true));
@@ -102,13 +109,15 @@ final class StreamTunnel extends ChannelInboundHandlerAdapter {
         client.pipeline().remove("http");
     }
 
+    static String requestTarget(URI target) {
+        return target.getRawPath() + (target.getRawQuery() == null ? "" : "?" + target.getRawQuery());
+    }
+
     private static String head(FullHttpRequest request, URI target) {
-        String query = target.getRawQuery() == null ? "" : "?" + target.getRawQuery();
         StringBuilder head = new StringBuilder()
                 .append(request.method())
                 .append(' ')
-                .append(target.getRawPath())
-                .append(query)
+                .append(requestTarget(target))
                 .append(" HTTP/1.1\r\nHost: ")
                 .append(target.getAuthority())
                 .append("\r\n");

@@ -7,6 +7,7 @@ import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import java.net.URI;
 import java.util.List;
+import java.util.stream.Stream;
 import org.nakhoda.node.cri.CriClient;
 import org.nakhoda.node.cri.v1.AttachRequest;
 import org.nakhoda.node.cri.v1.ExecRequest;
@@ -15,11 +16,12 @@ import org.nakhoda.node.runtime.PodRuntimeState;
 import org.nakhoda.node.runtime.PodRuntimeStateReader;
 import org.nakhoda.node.runtime.RuntimeContainer;
 import org.nakhoda.node.runtime.RuntimeSandbox;
+import org.nakhoda.node.server.SpdyChannelCodec.StreamType;
 import org.nakhoda.node.spec.PodSpecs;
 
 /**
  * {@code /exec}, {@code /attach} and {@code /portForward}: asks the runtime for a one-time address of its streaming server
- * and connects the client through to it. What the two then say to each other is theirs.
+ * and connects the client through to it.
  */
 public final class StreamingEndpoints {
     private final PodLookup pods;
@@ -49,13 +51,17 @@ public final class StreamingEndpoints {
                 .orElseThrow(() -> HttpErrorException.notFound("pod does not exist"));
         PodRuntimeState runtime = reader.read(pod.getMetadata().getUid());
         String container = path.get(path.size() - 1);
-        String target =
-                switch (route.endpoint()) {
-                    case EXEC -> exec(running(pod, runtime, container), route.query());
-                    case ATTACH -> attach(pod, running(pod, runtime, container), route.query());
-                    default -> portForward(pod, runtime, route.query());
-                };
-        StreamTunnel.open(channel, request, URI.create(target));
+        if (forward) {
+            WebSocketTranslator.open(channel, request, URI.create(portForward(pod, runtime, route.query())), List.of());
+            return;
+        }
+        RuntimeContainer running = running(pod, runtime, container);
+        boolean exec = route.endpoint() == ParsedAgentPath.Endpoint.EXEC;
+        StreamOptions options = exec
+                ? StreamOptions.of(route.query())
+                : StreamOptions.of(route.query()).withTerminal(hasTerminal(pod, container));
+        String target = exec ? exec(running, route.query().all("command"), options) : attach(running, options);
+        WebSocketTranslator.open(channel, request, URI.create(target), options.streams());
     }
 
     private static RuntimeContainer running(Pod pod, PodRuntimeState runtime, String name) throws HttpErrorException {
@@ -72,12 +78,11 @@ public final class StreamingEndpoints {
         return container;
     }
 
-    private String exec(RuntimeContainer container, QueryParameters query) throws HttpErrorException {
-        List<String> command = query.all("command");
+    private String exec(RuntimeContainer container, List<String> command, StreamOptions wish)
+            throws HttpErrorException {
         if (command.isEmpty()) {
             throw HttpErrorException.badRequest("you must specify at least one command");
         }
-        StreamOptions wish = StreamOptions.of(query);
         return cri.exec(ExecRequest.newBuilder()
                 .setContainerId(container.id())
                 .addAllCmd(command)
@@ -88,18 +93,20 @@ public final class StreamingEndpoints {
                 .build());
     }
 
-    private String attach(Pod pod, RuntimeContainer container, QueryParameters query) throws HttpErrorException {
-        StreamOptions wish = StreamOptions.of(query);
-        boolean tty = PodSpecs.container(pod, container.name())
+    private static boolean hasTerminal(Pod pod, String container) {
+        return PodSpecs.container(pod, container)
                 .map(Container::getTty)
                 .filter(Boolean.TRUE::equals)
                 .isPresent();
+    }
+
+    private String attach(RuntimeContainer container, StreamOptions wish) {
         return cri.attach(AttachRequest.newBuilder()
                 .setContainerId(container.id())
-                .setTty(tty)
+                .setTty(wish.tty)
                 .setStdin(wish.stdin)
                 .setStdout(wish.stdout)
-                .setStderr(wish.stderr && !tty)
+                .setStderr(wish.stderr)
                 .build());
     }
 
@@ -133,6 +140,22 @@ public final class StreamingEndpoints {
                 throw HttpErrorException.badRequest("you must specify at least 1 of stdin, stdout, stderr");
             }
             return wish;
+        }
+
+        StreamOptions withTerminal(boolean terminal) {
+            return new StreamOptions(stdin, stdout, stderr && !terminal, terminal);
+        }
+
+        List<StreamType> streams() {
+            return Stream.of(StreamType.values())
+                    .filter(type -> switch (type) {
+                        case STDIN -> stdin;
+                        case STDOUT -> stdout;
+                        case STDERR -> stderr;
+                        case ERROR -> true;
+                        case RESIZE -> tty;
+                    })
+                    .toList();
         }
     }
 }

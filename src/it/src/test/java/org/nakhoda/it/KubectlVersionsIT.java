@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.nakhoda.it.cluster.Kubectl;
+import org.nakhoda.it.cluster.Shell.Result;
 import org.nakhoda.it.cluster.TestCluster;
 
 /** What people do with kubectl all day, with every kubectl of this machine. */
@@ -69,6 +70,11 @@ class KubectlVersionsIT {
         assertThat(kubectl.run("-n", namespace, "exec", pod, "--", "sh", "-c", "exit 7")
                         .exit())
                 .isEqualTo(7);
+
+        String argument = "x".repeat(50_000);
+        Result verbose = kubectl.run("-v=6", "-n", namespace, "exec", pod, "--", "echo", argument);
+        assertThat(verbose.orFail()).isEqualTo(argument + "\n");
+        assertThat(verbose.err()).as("a fallback from WebSocket to SPDY").doesNotContain("fallback");
 
         // logs and port-forward
         assertThat(forwarded(cluster, kubectl, namespace, pod)).contains(pod);

@@ -32,6 +32,7 @@ import dev.cel.validator.validators.TimestampLiteralValidator;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 
 /**
  * Compiles expressions over certain variables, with the language's own functions and Kubernetes'. Variables have the types that
@@ -45,6 +46,8 @@ final class ExpressionCompiler {
             .enableTimestampEpoch(true)
             .comprehensionMaxIterations((int) CostBudget.PER_EXPRESSION)
             .build();
+    private static final Pattern PARSER_ERROR = Pattern.compile(
+            "(?m)^ERROR: <input>:\\d+:\\d+: (?=token recognition error|mismatched input|extraneous input|no viable alternative|missing )");
     private static final FunctionLibrary FUNCTIONS = KubernetesFunctions.all();
     private static final CelListsExtensions LISTS = CelExtensions.lists(
             CelListsExtensions.Function.SLICE,
@@ -220,7 +223,7 @@ final class ExpressionCompiler {
             }
             return new Compiled(text, tree, cel.createProgram(tree), ExpressionStepCosts.of(tree));
         } catch (CelValidationException | CelEvaluationException e) {
-            throw new CompilationException("compilation failed: " + e.getMessage(), e, field);
+            throw failure(e, field);
         }
     }
 
@@ -239,7 +242,14 @@ final class ExpressionCompiler {
                     rewritten == parsed ? checked : cel.check(rewritten).getAst();
             return new Compiled(text, checked, cel.createProgram(run), ExpressionStepCosts.of(run));
         } catch (CelValidationException | CelEvaluationException e) {
-            throw new CompilationException("compilation failed: " + e.getMessage(), e, "");
+            throw failure(e, "");
         }
+    }
+
+    /** Labels the parser's errors as Kubernetes does. */
+    private static CompilationException failure(Exception cause, String field) {
+        String message =
+                PARSER_ERROR.matcher(String.valueOf(cause.getMessage())).replaceAll("$0Syntax error: ");
+        return new CompilationException("compilation failed: " + message, cause, field);
     }
 }

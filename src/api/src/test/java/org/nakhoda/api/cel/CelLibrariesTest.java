@@ -74,6 +74,14 @@ class CelLibrariesTest {
                 .hasMessageStartingWith("compilation failed: ");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"1 = 42", "1 + ", "(1", "1 2", "[1"})
+    void syntax_errors_are_labelled(String expression) {
+        assertThatThrownBy(() -> value(expression))
+                .isInstanceOf(ExpressionCompiler.CompilationException.class)
+                .hasMessageFindingMatch("^compilation failed: ERROR: <input>:1:\\d+: Syntax error: ");
+    }
+
     @Test
     void faults_have_the_names_that_go_gives_them() {
         assertThatThrownBy(() -> value("object.x == 1")).hasMessage("no such key: x");

@@ -64,6 +64,11 @@ final class TableShape implements ResponseShape {
 
             @Override
             public byte[] bookmark(ObjectNode mark) {
+                if (mark.path("metadata").has("annotations")) {
+                    // a Table has no annotations, so a row marks the end of the initial events
+                    IncludeObject marked = include == IncludeObject.NONE ? IncludeObject.METADATA : include;
+                    return one(new TableWriter(type, apiVersion, marked, false, Instant.now()), mark);
+                }
                 ByteArrayOutputStream out = new ByteArrayOutputStream();
                 new TableWriter(type, apiVersion, include, false, Instant.now()).write(out, List.of(), position(mark));
                 return out.toByteArray();

@@ -103,6 +103,26 @@ class WatchTest {
     }
 
     @Test
+    void in_a_table_a_row_marks_the_end_of_the_initial_events() throws InterruptedException {
+        api.post(maps, "{metadata: {name: a}}").expect(201);
+        String query =
+                "?watch=1&sendInitialEvents=true&resourceVersionMatch=NotOlderThan&allowWatchBookmarks=true&includeObject=";
+
+        for (String include : new String[] {"None", "Metadata", "Object"}) {
+            try (WatchReader watch = new WatchReader(
+                    api.watch(maps + query + include, "application/json;as=Table;v=v1;g=meta.k8s.io"))) {
+                assertThat(watch.next().at("/object/rows/0/cells/0").asString()).isEqualTo("a");
+                JsonNode mark = watch.next();
+                assertThat(mark.path("type").asString()).isEqualTo("BOOKMARK");
+                assertThat(mark.at("/object/rows")).hasSize(1);
+                assertThat(mark.at("/object/rows/0/object/metadata/annotations/k8s.io~1initial-events-end")
+                                .asString())
+                        .isEqualTo("true");
+            }
+        }
+    }
+
+    @Test
     void a_watch_ends_at_its_timeout_with_a_bookmark_for_those_who_allow_it() throws InterruptedException {
         try (WatchReader watch = watch("&timeoutSeconds=1&allowWatchBookmarks=true&resourceVersion="
                 + api.get(maps).revision())) {

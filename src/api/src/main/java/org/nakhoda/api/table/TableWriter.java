@@ -63,11 +63,13 @@ public final class TableWriter {
             json.writeStringProperty("kind", "Table");
             json.writeStringProperty("apiVersion", apiVersion);
             metadata(json, position);
-            json.writeArrayPropertyStart("columnDefinitions");
             if (headers) {
+                json.writeArrayPropertyStart("columnDefinitions");
                 columns.forEach(column -> definition(json, column));
+                json.writeEndArray();
+            } else {
+                json.writeNullProperty("columnDefinitions");
             }
-            json.writeEndArray();
             json.writeArrayPropertyStart("rows");
             rows.forEach(json::writeRawValue);
             json.writeEndArray();

@@ -87,7 +87,7 @@ class TableWriterTest {
                 false,
                 TableListMetadata.complete(new Revision(1)),
                 List.of(configMap("one")));
-        assertThat(table.path("columnDefinitions")).isEmpty();
+        assertThat(table.path("columnDefinitions").isNull()).isTrue();
         assertThat(table.path("rows")).hasSize(1);
     }
 

@@ -67,7 +67,7 @@ public final class ClientCertificateAuthenticator implements Authenticator {
             Subject subject = Subject.ofClient(certificate);
             Set<String> groups = new LinkedHashSet<>(subject.organizations());
             groups.add(UserInfo.GROUP_AUTHENTICATED);
-            return new UserInfo(subject.commonName(), "", Set.copyOf(groups), Map.of());
+            return new UserInfo(subject.commonName(), subject.uid(), Set.copyOf(groups), Map.of());
         } catch (CertificateParsingException e) {
             throw ApiException.of(Reason.UNAUTHORIZED, "the client certificate is rejected: " + e.getMessage());
         }

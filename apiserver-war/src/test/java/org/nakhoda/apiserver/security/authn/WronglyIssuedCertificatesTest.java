@@ -46,6 +46,19 @@ class WronglyIssuedCertificatesTest {
     }
 
     @Test
+    void anEmptyOrRepeatedUid() throws Exception {
+        String uid = ",1.3.6.1.4.1.57683.2=";
+
+        assertThat(authenticate(signed("CN=x")).uid()).isEmpty();
+        assertThat(authenticate(signed("CN=x" + uid + "a1")).uid()).isEqualTo("a1");
+        for (String subject : new String[] {"CN=x" + uid + "#0c00", "CN=x" + uid + "a1" + uid + "a2"}) {
+            assertThatThrownBy(() -> authenticate(signed(subject)))
+                    .isInstanceOf(ApiException.class)
+                    .hasMessageContaining("empty or repeated");
+        }
+    }
+
+    @Test
     void systemMastersFromTheSigningController() {
         for (String subject : new String[] {"O=system:masters,CN=x", "O=a+O=system:masters,CN=x"}) {
             assertThatThrownBy(() -> authenticate(signed(subject)))

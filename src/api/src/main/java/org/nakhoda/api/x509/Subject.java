@@ -15,7 +15,7 @@ import java.util.Optional;
  * RDN count, since Go encodes several organizations that way.
  *
  * @param commonName empty if there is none
- * @param others the remaining attributes, which give no identity
+ * @param others the remaining attributes
  */
 public record Subject(String commonName, List<String> organizations, List<Attribute> others) {
     public static final String ADMINISTRATORS = "system:masters";
@@ -25,6 +25,7 @@ public record Subject(String commonName, List<String> organizations, List<Attrib
 
     private static final String COMMON_NAME = "2.5.4.3";
     private static final String ORGANIZATION = "2.5.4.10";
+    private static final String USER_ID = "1.3.6.1.4.1.57683.2";
     private static final int SIGNER_SERIAL_BITS = 127;
     private static final Duration SIGNER_MAX_VALIDITY = Duration.ofDays(365).plusMinutes(5);
 
@@ -103,6 +104,22 @@ public record Subject(String commonName, List<String> organizations, List<Attrib
             throw new CertificateParsingException("the subject has more than one common name");
         }
         return new Subject(commonNames.isEmpty() ? "" : commonNames.get(0), organizations, others);
+    }
+
+    /**
+     * The user's UID, from the attribute that Kubernetes defines for it. Empty if there is none.
+     *
+     * @throws CertificateParsingException if the attribute is empty or repeated
+     */
+    public String uid() throws CertificateParsingException {
+        List<String> uids = others.stream()
+                .filter(attribute -> attribute.type().equals(USER_ID))
+                .map(Attribute::value)
+                .toList();
+        if (uids.size() > 1 || uids.contains("")) {
+            throw new CertificateParsingException("the subject's UID (" + USER_ID + ") is empty or repeated");
+        }
+        return uids.isEmpty() ? "" : uids.get(0);
     }
 
     /** The name of the node, if this is a node's identity. */

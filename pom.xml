@@ -66,7 +66,7 @@
     <picocli.version>4.7.7</picocli.version>
     <grpc.version>1.80.0</grpc.version>
     <protobuf.version>3.25.9</protobuf.version>
-    <!-- what client-java-proto is generated for; only src/api sees it, while it is built and tested -->
+    <!-- what client-java-proto is generated for; CEL needs it, too -->
     <kubernetes-protobuf.version>4.35.1</kubernetes-protobuf.version>
     <os-maven-plugin.version>1.7.1</os-maven-plugin.version>
     <netty.version>4.2.22.Final</netty.version>

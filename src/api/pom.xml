@@ -55,11 +55,11 @@
       <artifactId>cel</artifactId>
       <scope>provided</scope>
     </dependency>
-    <!-- read while building, by org.nakhoda.api.protobuf.build, and by its tests; never on a runtime class path -->
+    <!-- the protobuf tests compare with its messages -->
     <dependency>
       <groupId>io.kubernetes</groupId>
       <artifactId>client-java-proto</artifactId>
-      <scope>provided</scope>
+      <scope>test</scope>
     </dependency>
     <!-- newer than the managed one, which the node agent's CRI stubs need: provided scope keeps it in here -->
     <dependency>
@@ -77,33 +77,17 @@
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
-            <!-- in "compile", after the compiler, so that sibling modules find the schemas in target/classes -->
-            <id>pack-schemas</id>
+            <!-- in "compile", after the compiler, so that sibling modules find the descriptions in target/classes -->
+            <id>pack-descriptions</id>
             <phase>compile</phase>
             <goals>
               <goal>java</goal>
             </goals>
             <configuration>
-              <mainClass>org.nakhoda.api.schema.build.PackSchemas</mainClass>
+              <mainClass>org.nakhoda.api.schema.build.PackDescriptions</mainClass>
               <classpathScope>compile</classpathScope>
               <arguments>
-                <argument>${project.build.outputDirectory}/org/nakhoda/api/schema</argument>
-                <argument>${kubernetes-java.version}</argument>
-              </arguments>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- after pack-schemas, which it reads -->
-            <id>pack-messages</id>
-            <phase>compile</phase>
-            <goals>
-              <goal>java</goal>
-            </goals>
-            <configuration>
-              <mainClass>org.nakhoda.api.protobuf.build.PackMessages</mainClass>
-              <classpathScope>compile</classpathScope>
-              <arguments>
-                <argument>${project.build.outputDirectory}/org/nakhoda/api/protobuf</argument>
+                <argument>${project.build.outputDirectory}/org/nakhoda/api/schema/descriptions.json</argument>
               </arguments>
             </configuration>
           </execution>
@@ -115,7 +99,6 @@
         <configuration>
           <excludes>
             <exclude>org/nakhoda/api/schema/build/**</exclude>
-            <exclude>org/nakhoda/api/protobuf/build/**</exclude>
           </excludes>
         </configuration>
       </plugin>

@@ -19,10 +19,12 @@ import org.nakhoda.client.reconcile.ControllerRunner;
 import org.nakhoda.client.reconcile.ReconcileObserver;
 import org.nakhoda.controllers.attachment.AttachDetachController;
 import org.nakhoda.controllers.autoscaling.HorizontalPodAutoscalerController;
+import org.nakhoda.controllers.certificates.ApiServerTrustBundlePublisher;
 import org.nakhoda.controllers.certificates.CsrCleanerController;
 import org.nakhoda.controllers.certificates.CsrSigningController;
 import org.nakhoda.controllers.certificates.NodeClientCsrApprover;
 import org.nakhoda.controllers.certificates.NodeServingCsrApprover;
+import org.nakhoda.controllers.certificates.PodCertificateRequestCleaner;
 import org.nakhoda.controllers.context.ControllerContext;
 import org.nakhoda.controllers.context.ControllerManagerConfig;
 import org.nakhoda.controllers.cronjob.CronJobController;
@@ -48,6 +50,7 @@ import org.nakhoda.controllers.pod.PodGcController;
 import org.nakhoda.controllers.pod.TerminatedPodCollector;
 import org.nakhoda.controllers.protection.PvProtection;
 import org.nakhoda.controllers.protection.PvcProtection;
+import org.nakhoda.controllers.protection.UnusedClaimController;
 import org.nakhoda.controllers.protection.VolumeAttributesClassProtection;
 import org.nakhoda.controllers.replicaset.ReplicaSetController;
 import org.nakhoda.controllers.resourceclaim.ClaimReleaseController;
@@ -60,6 +63,7 @@ import org.nakhoda.controllers.serviceaccount.LegacyTokenCleaner;
 import org.nakhoda.controllers.serviceaccount.RootCaPublisher;
 import org.nakhoda.controllers.serviceaccount.ServiceAccountTokenController;
 import org.nakhoda.controllers.statefulset.StatefulSetController;
+import org.nakhoda.controllers.storagemigration.StorageVersionMigrationController;
 import org.nakhoda.controllers.volume.EphemeralVolumeController;
 import org.nakhoda.controllers.volume.PersistentVolumeClaimController;
 import org.nakhoda.controllers.volume.PersistentVolumeController;
@@ -246,6 +250,9 @@ public final class ControllerManager implements LeaderElectedComponent {
         all.add(NodeClientCsrApprover.runner(context));
         all.add(NodeServingCsrApprover.runner(context));
         all.add(CsrCleanerController.runner(context));
+        all.add(PodCertificateRequestCleaner.runner(context));
+        config.certificateAuthority()
+                .ifPresent(authority -> all.add(ApiServerTrustBundlePublisher.runner(context, authority)));
         all.add(NodeTtlController.runner(context));
         all.add(TaintEvictionController.runner(context));
         all.add(PodGcController.runner(context));
@@ -270,11 +277,13 @@ public final class ControllerManager implements LeaderElectedComponent {
         all.add(EphemeralVolumeController.runner(context));
         all.add(AttachDetachController.runner(context));
         all.add(PvcProtection.runner(context));
+        all.add(UnusedClaimController.runner(context));
         all.add(PvProtection.runner(context));
         all.add(VolumeAttributesClassProtection.runner(context));
         all.add(ResourceClaimController.runner(context));
         all.add(ClaimReleaseController.runner(context));
-        all.add(DeviceTaintController.runner(context));
+        all.addAll(DeviceTaintController.runners(context));
+        all.add(StorageVersionMigrationController.runner(context));
         periodic = new PeriodicControllers(
                 new NodeLifecycleController(context),
                 HorizontalPodAutoscalerController.runner(context),

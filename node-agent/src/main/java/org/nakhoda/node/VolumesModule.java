@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import org.nakhoda.node.csi.CsiVolumeManager;
 import org.nakhoda.node.resourcemanager.NodeResourceManager;
+import org.nakhoda.node.volume.PodCertificates;
 import org.nakhoda.node.volume.VolumeManager;
 
 /** Wires up the components that provide pods' volumes. */
@@ -30,7 +31,13 @@ final class VolumesModule {
         around.opened().accept(drivers);
         drivers.shareKubeletDirectory();
         around.plugins().handle(CsiVolumeManager.PLUGIN_TYPE, drivers.registrar());
-        volumes = new VolumeManager(around.files(), around.objects(), around.node(), drivers, around.events());
+        volumes = new VolumeManager(
+                around.files(),
+                around.objects(),
+                around.node(),
+                drivers,
+                new PodCertificates(around.client(), around.node(), around.events(), around.clock()),
+                around.events());
     }
 
     List<NodeResourceManager> equipment() {

@@ -70,6 +70,11 @@ public final class FakeStorage implements StorageLister {
     }
 
     @Override
+    public boolean hasDriver(String node, String driver) {
+        return limits.containsKey(node);
+    }
+
+    @Override
     public OptionalInt limit(String node, String driver) {
         return limits.containsKey(node) ? OptionalInt.of(limits.get(node)) : OptionalInt.empty();
     }

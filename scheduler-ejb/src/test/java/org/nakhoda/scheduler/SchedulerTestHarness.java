@@ -13,6 +13,7 @@ import io.fabric8.kubernetes.api.model.resource.v1.AllocatedDeviceStatus;
 import io.fabric8.kubernetes.api.model.resource.v1.AllocatedDeviceStatusBuilder;
 import io.fabric8.kubernetes.api.model.resource.v1.AllocationResult;
 import io.fabric8.kubernetes.api.model.resource.v1.DeviceClass;
+import io.fabric8.kubernetes.api.model.resource.v1.DeviceTaintRule;
 import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaim;
 import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaimBuilder;
 import io.fabric8.kubernetes.api.model.resource.v1.ResourceSlice;
@@ -230,6 +231,8 @@ public final class SchedulerTestHarness
         ClusterEvent event = new ClusterEvent.Other(ClusterEvent.Kind.DEVICES);
         if (object instanceof ResourceClaim claim) {
             devices.setClaim(claim, true);
+        } else if (object instanceof DeviceTaintRule rule) {
+            devices.setTaintRule(rule, true);
         } else if (object instanceof ResourceSlice slice) {
             devices.setSlice(slice, true);
         } else if (object instanceof DeviceClass deviceClass) {

@@ -15,7 +15,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Limits what a node may do to pods: create mirror pods, and update the status of or delete those that it runs. */
 final class NodePodRestriction {
-    private static final String MIRROR = "kubernetes.io/config.mirror";
+    static final String MIRROR = "kubernetes.io/config.mirror";
 
     /** An allow list, so that a new volume type is rejected. Their Secrets and projected sources are checked separately. */
     private static final Set<String> SELF_CONTAINED_VOLUMES = Set.of(

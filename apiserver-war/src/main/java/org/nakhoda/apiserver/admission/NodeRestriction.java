@@ -5,10 +5,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.nakhoda.api.catalogue.JsonTreeAccessors;
+import org.nakhoda.api.certificates.PodCertificateRequestKind;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.validation.NodeOwnedLabels;
 import org.nakhoda.api.x509.CertificateRequest;
+import org.nakhoda.apiserver.security.authz.Authorizer;
 import org.nakhoda.apiserver.security.authz.NodeIdentity;
 import org.nakhoda.db.store.ClusterStore;
 import tools.jackson.databind.JsonNode;
@@ -29,14 +31,16 @@ public final class NodeRestriction implements AdmissionPlugin {
     private static final GroupResource REQUESTS =
             new GroupResource("certificates.k8s.io", "certificatesigningrequests");
     private static final Set<GroupResource> RESTRICTED =
-            Set.of(NODES, PODS, CLAIMS, LEASES, CSI_NODES, SLICES, REQUESTS);
+            Set.of(NODES, PODS, CLAIMS, LEASES, CSI_NODES, SLICES, REQUESTS, PodCertificateRequestKind.RESOURCE);
     private static final Set<String> NODE_SIGNERS =
             Set.of("kubernetes.io/kubelet-serving", "kubernetes.io/kube-apiserver-client-kubelet");
     private static final String NODE_LEASES = "kube-node-lease";
 
     private final NodePodRestriction pods;
+    private final NodePodCertificateRestriction podCertificates;
 
-    public NodeRestriction(ClusterStore store) {
+    public NodeRestriction(ClusterStore store, Authorizer authorizer) {
+        this.podCertificates = new NodePodCertificateRestriction(store, authorizer);
         this.pods = new NodePodRestriction(store);
     }
 
@@ -70,6 +74,9 @@ public final class NodeRestriction implements AdmissionPlugin {
         GroupResource resource = request.type().resource();
         if (resource.equals(PODS)) {
             return pods.refusal(request, node);
+        }
+        if (resource.equals(PodCertificateRequestKind.RESOURCE)) {
+            return podCertificates.refusal(request, node);
         }
         if (resource.equals(NODES)) {
             return ofNode(request, node);

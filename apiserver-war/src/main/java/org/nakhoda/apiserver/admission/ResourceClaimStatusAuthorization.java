@@ -15,7 +15,7 @@ import org.nakhoda.apiserver.security.authz.Authorizer.Attributes;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Divides the status of a ResourceClaim between its writers, as Kubernetes 1.36 does. Allocating and reserving needs
+ * Divides the status of a ResourceClaim between its writers, as Kubernetes 1.37 does. Allocating and reserving needs
  * {@code resourceclaims/binding} cluster-wide. A device's status needs {@code resourceclaims/driver} for the name of its driver, on
  * any node or on the node that the caller's pod runs on.
  */

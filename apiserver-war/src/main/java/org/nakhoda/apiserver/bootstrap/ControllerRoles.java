@@ -168,6 +168,7 @@ final class ControllerRoles {
                         .allow("core", "pods/finalizers", "update")
                         .allow("core", "persistentvolumeclaims", "create get list watch"),
                 of("pvc-protection-controller")
+                        .allow("core", "persistentvolumeclaims/status", "update")
                         .allow("core", "persistentvolumeclaims", "get list update watch")
                         .allow("core", "pods", READ),
                 of("pv-protection-controller").allow("core", "persistentvolumes", "get list update watch"),

@@ -16,7 +16,7 @@ import java.util.Properties;
 public record VersionInfo(int major, int minor, int patch, String build, String gitCommit, Instant buildDate) {
     /** The version of the API whose kinds and behaviour are implemented. */
     public static VersionInfo kubernetes(String build, String gitCommit, Instant buildDate) {
-        return new VersionInfo(1, 36, 0, build, gitCommit, buildDate.truncatedTo(ChronoUnit.SECONDS));
+        return new VersionInfo(1, 37, 0, build, gitCommit, buildDate.truncatedTo(ChronoUnit.SECONDS));
     }
 
     /** What this very build says of itself. */
@@ -36,7 +36,7 @@ public record VersionInfo(int major, int minor, int patch, String build, String 
         return build.substring(build.indexOf('-') + 1);
     }
 
-    /** Such as {@code v1.36.0+nakhoda-0.1.0}. */
+    /** Such as {@code v1.37.0+nakhoda-0.1.0}. */
     public String gitVersion() {
         return "v" + major + "." + minor + "." + patch + "+" + build;
     }

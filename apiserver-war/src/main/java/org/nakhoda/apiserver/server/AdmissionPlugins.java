@@ -12,6 +12,7 @@ import org.nakhoda.apiserver.admission.DefaultIngressClass;
 import org.nakhoda.apiserver.admission.DefaultStorageClass;
 import org.nakhoda.apiserver.admission.DefaultTolerationSeconds;
 import org.nakhoda.apiserver.admission.DeviceSelectorValidator;
+import org.nakhoda.apiserver.admission.DeviceTaintTime;
 import org.nakhoda.apiserver.admission.DraAdminAccessAdmission;
 import org.nakhoda.apiserver.admission.KeepTerminatedContainers;
 import org.nakhoda.apiserver.admission.NamespaceLifecycle;
@@ -31,6 +32,8 @@ import org.nakhoda.apiserver.admission.certificate.CertificateApproval;
 import org.nakhoda.apiserver.admission.certificate.CertificateRequester;
 import org.nakhoda.apiserver.admission.certificate.CertificateSigning;
 import org.nakhoda.apiserver.admission.certificate.CertificateSubjectRestriction;
+import org.nakhoda.apiserver.admission.certificate.ClusterTrustBundleAttest;
+import org.nakhoda.apiserver.admission.certificate.PodCertificateSigning;
 import org.nakhoda.apiserver.admission.limitrange.LimitRanger;
 import org.nakhoda.apiserver.admission.podsecurity.PodSecurity;
 import org.nakhoda.apiserver.admission.policy.CelExpressionAdmission;
@@ -70,7 +73,7 @@ final class AdmissionPlugins {
                 new ServiceIpFamilies(settings.serviceCidrs()),
                 new LimitRanger(store),
                 new ServiceAccountAdmission(store),
-                new NodeRestriction(store),
+                new NodeRestriction(store, authorizer),
                 new KeepTerminatedContainers(),
                 new TaintNodesByCondition(),
                 new PodSecurity(store),
@@ -85,6 +88,8 @@ final class AdmissionPlugins {
                 new CertificateRequester(),
                 new CertificateApproval(authorizer),
                 new CertificateSigning(authorizer),
+                new PodCertificateSigning(authorizer, clock),
+                new ClusterTrustBundleAttest(authorizer),
                 new CertificateSubjectRestriction(),
                 new DefaultIngressClass(store),
                 new PodTopologyLabels(store),
@@ -93,6 +98,7 @@ final class AdmissionPlugins {
                 new RbacEscalationCheck(authorizer, rbac),
                 new CelExpressionAdmission(),
                 new DeviceSelectorValidator(),
+                new DeviceTaintTime(clock),
                 new DraAdminAccessAdmission(store),
                 new ResourceClaimStatusAuthorization(authorizer),
                 new PolicyParameterAuthorizer(store, catalogue, authorizer),

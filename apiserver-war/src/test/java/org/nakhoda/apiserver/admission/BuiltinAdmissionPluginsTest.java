@@ -16,6 +16,7 @@ import org.nakhoda.apiserver.admission.AdmissionPlugin.AdmissionRequest;
 import org.nakhoda.apiserver.admission.AdmissionPlugin.Operation;
 import org.nakhoda.apiserver.memory.MemoryStore;
 import org.nakhoda.apiserver.security.authn.UserInfo;
+import org.nakhoda.apiserver.security.authz.Authorizer.Decision;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -175,7 +176,7 @@ class BuiltinAdmissionPluginsTest {
 
     @Test
     void aNodeWritesItselfAndItsPodsAndNobodyElses() {
-        var step = new NodeRestriction(store);
+        var step = new NodeRestriction(store, attributes -> new Decision(false, ""));
         ObjectNode own = json("{'metadata':{'name':'web'},'spec':{'nodeName':'n1'}}");
         ObjectNode other = json("{'metadata':{'name':'web'},'spec':{'nodeName':'n2'}}");
 

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.nakhoda.apiserver.testing.SharedApiServer;
 import org.nakhoda.apiserver.testing.TestClient;
 
-/** Kubernetes 1.36 has these admission plugins on unless somebody switches them off, and kubeadm adds NodeRestriction. */
+/** Kubernetes 1.37 has these admission plugins on unless somebody switches them off, and kubeadm adds NodeRestriction. */
 class DefaultAdmissionPluginsTest {
     private static final List<String> ON_BY_DEFAULT = List.of(
             "CertificateApproval",
@@ -42,7 +42,6 @@ class DefaultAdmissionPluginsTest {
             "ValidatingAdmissionWebhook");
 
     private static final Map<String, String> WITHOUT_MEANING_HERE = Map.of(
-            "ClusterTrustBundleAttest", "ClusterTrustBundle is served by no version that is on by default",
             "JobValidation", "works only with the alpha API of workloads",
             "PodGroupProtection", "works only with the alpha API of workloads",
             "PodGroupWorkloadExists", "works only with the alpha API of workloads");
@@ -64,7 +63,6 @@ class DefaultAdmissionPluginsTest {
     void what_the_plugins_without_meaning_are_for_is_not_served() {
         TestClient admin = SharedApiServer.admin();
 
-        admin.get("/apis/certificates.k8s.io/v1beta1/clustertrustbundles").refused(404, "NotFound");
         assertThat(admin.get("/apis/scheduling.k8s.io").expect(200).toString()).doesNotContain("v1alpha");
     }
 }

@@ -165,7 +165,8 @@ class StorageAdmissionTest {
                     .isEqualTo("3Gi");
             assertThat(grown.at("/status/allocatedResources/storage").asString())
                     .isEqualTo("3Gi");
-            assertThat(grown.path("status").has("conditions")).isFalse();
+            assertThat(grown.at("/status/conditions").findValuesAsString("type"))
+                    .isSubsetOf("Unused");
             assertThat(grown.path("status").has("allocatedResourceStatuses")).isFalse();
             TestControllerManager.eventually(
                     "the event",

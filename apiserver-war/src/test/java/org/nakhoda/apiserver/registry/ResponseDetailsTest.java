@@ -138,7 +138,7 @@ class ResponseDetailsTest {
                 .refused(
                         422,
                         "Invalid",
-                        "SubjectAccessReview.authorization.k8s.io \"\" is invalid: spec.resourceAttributes:",
+                        "SubjectAccessReview.authorization.k8s.io \"\" is invalid: spec:",
                         "exactly one of nonResourceAttributes or resourceAttributes must be specified");
         api.post(reviews + "subjectaccessreviews", "{spec: {nonResourceAttributes: {path: /, verb: get}}}")
                 .refused(422, "Invalid", "spec.user", "at least one of user or group must be specified");

@@ -3,6 +3,7 @@ package org.nakhoda.controllers.resourceclaim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.nakhoda.apiserver.testing.TestControllerManager.eventually;
 
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -136,6 +137,40 @@ class ResourceClaimControllerTest {
         api.delete(claims + "/idle").expect(200);
 
         eventually("its end", () -> api.get(claims + "/idle").status() == 404);
+    }
+
+    @Test
+    void a_taint_rule_tells_what_it_would_evict_and_then_evicts() {
+        api.post(claims, "{metadata: {name: hot}, spec: " + DEVICES + "}").expect(201);
+        pod("user", "resourceClaimName: hot", "nodeName: elsewhere, ");
+        api.merge(claims + "/hot/status", ALLOCATED.replace("pool: p", "pool: " + namespace))
+                .expect(200);
+        String rule = "/apis/resource.k8s.io/v1/devicetaintrules/" + namespace;
+        Supplier<String> condition =
+                () -> api.get(rule).json().at("/status/conditions/0").toString();
+
+        JsonNode created = api.post("/apis/resource.k8s.io/v1/devicetaintrules", """
+    metadata: {name: %1$s}
+    spec: {deviceSelector: {pool: %1$s}, taint: {key: example.com/hot, effect: None, timeAdded: "2020-01-01T00:00:00Z"}}
+    """.formatted(namespace))
+                .expect(201);
+        eventually("the preview", () -> condition.get().contains("1 pod would be evicted in 1 namespace"));
+        assertThat(api.get(pods + "/user")
+                        .json()
+                        .at("/metadata/deletionTimestamp")
+                        .isMissingNode())
+                .isTrue();
+
+        JsonNode changed =
+                api.merge(rule, "{spec: {taint: {effect: NoExecute}}}").expect(200);
+        assertThat(changed.at("/spec/taint/timeAdded")).isNotEqualTo(created.at("/spec/taint/timeAdded"));
+        eventually("the eviction", () -> api.get(pods + "/user")
+                .json()
+                .at("/metadata/deletionTimestamp")
+                .isString());
+        api.delete(pods + "/user", "{gracePeriodSeconds: 0}").expect(200);
+        eventually("the result", () -> condition.get().contains("1 pod evicted"));
+        api.delete(rule).expect(200);
     }
 
     @Test

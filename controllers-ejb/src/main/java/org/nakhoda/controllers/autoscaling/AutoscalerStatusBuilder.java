@@ -1,5 +1,6 @@
 package org.nakhoda.controllers.autoscaling;
 
+import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerCondition;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerConditionBuilder;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerStatus;
@@ -23,12 +24,13 @@ final class AutoscalerStatusBuilder {
     private final HorizontalPodAutoscalerStatus status;
     private final Instant now;
 
-    /** @param last may be null */
-    AutoscalerStatusBuilder(HorizontalPodAutoscalerStatus last, Instant now) {
+    AutoscalerStatusBuilder(HorizontalPodAutoscaler autoscaler, Instant now) {
+        HorizontalPodAutoscalerStatus last = autoscaler.getStatus();
         this.status = last == null
                 ? new HorizontalPodAutoscalerStatus()
                 : new HorizontalPodAutoscalerStatusBuilder(last).build();
         this.now = now;
+        status.setObservedGeneration(autoscaler.getMetadata().getGeneration());
     }
 
     void add(AutoscalerCondition remark) {
@@ -47,6 +49,10 @@ final class AutoscalerStatusBuilder {
     void found(int replicas, List<MetricStatus> metrics) {
         status.setCurrentReplicas(replicas);
         status.setCurrentMetrics(metrics);
+    }
+
+    boolean wasScaledToZero() {
+        return CONDITIONS.is(status.getConditions(), AutoscalerCondition.SCALED_TO_ZERO, ConditionAccessor.TRUE);
     }
 
     void wants(int replicas) {

@@ -97,7 +97,7 @@ public final class HorizontalPodAutoscalerController implements Reconciler<Objec
     }
 
     private HorizontalPodAutoscalerStatus evaluate(ObjectName key, HorizontalPodAutoscaler autoscaler, Instant now) {
-        AutoscalerStatusBuilder report = new AutoscalerStatusBuilder(autoscaler.getStatus(), now);
+        AutoscalerStatusBuilder report = new AutoscalerStatusBuilder(autoscaler, now);
         Optional<TargetScale> found = scale(autoscaler, report);
         if (found.isEmpty()) {
             return report.status();
@@ -106,7 +106,8 @@ public final class HorizontalPodAutoscalerController implements Reconciler<Objec
         int present = scale.wanted();
         ScalingHistory history = states.history(key, present, now);
         report.found(present, List.of());
-        Optional<ScalingPlan> plan = ScalingPlan.withoutMetrics(autoscaler.getSpec(), present);
+        Optional<ScalingPlan> plan =
+                ScalingPlan.withoutMetrics(autoscaler.getSpec(), present, report.wasScaledToZero());
         if (plan.isEmpty()) {
             plan = planByMetrics(key, autoscaler, scale, history, report, now);
         }
@@ -274,6 +275,7 @@ public final class HorizontalPodAutoscalerController implements Reconciler<Objec
                 "the HPA controller was able to update the target scale to " + plan.replicas()));
         report.wants(plan.replicas());
         report.resized();
+        report.add(AutoscalerCondition.scaledToZero(plan.replicas() == 0));
         states.keep(key, states.history(key, present, now).resized(present, plan.replicas(), now));
     }
 

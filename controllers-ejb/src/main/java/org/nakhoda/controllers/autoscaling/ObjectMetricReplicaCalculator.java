@@ -12,6 +12,9 @@ record ObjectMetricReplicaCalculator(int replicas, long shown) {
     static ObjectMetricReplicaCalculator ofValue(ScaleTarget workload, long value, long target)
             throws MetricUnavailableException {
         double ratio = (double) value / target;
+        if (workload.wanted() == 0) {
+            return new ObjectMetricReplicaCalculator(PodMetricReplicaCalculator.up(ratio), value);
+        }
         if (workload.tolerance().covers(ratio)) {
             return new ObjectMetricReplicaCalculator(workload.wanted(), value);
         }

@@ -11,10 +11,14 @@ import java.util.Optional;
  * @param reason for people, if that is not the present size
  */
 record ScalingPlan(int replicas, String reason, List<AutoscalerCondition> remarks) {
-    /** What needs no metrics: a workload of no replicas stays so, and one beyond its limits comes back to them. */
-    static Optional<ScalingPlan> withoutMetrics(HorizontalPodAutoscalerSpec spec, int present) {
+    /**
+     * What needs no metrics: a workload that somebody else has scaled to zero stays so, and one beyond its limits comes back to them.
+     *
+     * @param scaledToZero whether the autoscaler's own last change was to zero
+     */
+    static Optional<ScalingPlan> withoutMetrics(HorizontalPodAutoscalerSpec spec, int present, boolean scaledToZero) {
         int least = ScalingStabilizer.leastReplicas(spec);
-        if (present == 0) {
+        if (present == 0 && !scaledToZero) {
             return Optional.of(new ScalingPlan(
                     0,
                     "",

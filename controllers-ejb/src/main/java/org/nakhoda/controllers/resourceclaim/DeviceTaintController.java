@@ -3,16 +3,20 @@ package org.nakhoda.controllers.resourceclaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.resource.v1.Device;
 import io.fabric8.kubernetes.api.model.resource.v1.DeviceRequestAllocationResult;
+import io.fabric8.kubernetes.api.model.resource.v1.DeviceTaint;
+import io.fabric8.kubernetes.api.model.resource.v1.DeviceTaintRule;
 import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaim;
 import io.fabric8.kubernetes.api.model.resource.v1.ResourceSlice;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.informer.Lister;
 import org.nakhoda.client.meta.OwnerReferences;
+import org.nakhoda.client.pod.DeviceTaintRules;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.ControllerRunner;
 import org.nakhoda.client.reconcile.KeySource;
@@ -34,39 +38,46 @@ public final class DeviceTaintController implements Reconciler<ObjectName> {
     private final Lister<Pod> pods;
     private final Lister<ResourceClaim> claims;
     private final Lister<ResourceSlice> slices;
+    private final Lister<DeviceTaintRule> rules;
+    private final DeviceTaintRuleStatusController ruleStatus;
     private final TimedPodEviction eviction;
+    private final InstantSource clock;
 
     private DeviceTaintController(
-            Lister<Pod> pods, Lister<ResourceClaim> claims, Lister<ResourceSlice> slices, TimedPodEviction eviction) {
-        this.pods = pods;
-        this.claims = claims;
-        this.slices = slices;
-        this.eviction = eviction;
+            ControllerContext context, KubernetesClient client, DeviceTaintRuleStatusController ruleStatus) {
+        this.pods = context.informers().of(Pod.class);
+        this.claims = context.informers().of(ResourceClaim.class);
+        this.slices = context.informers().of(ResourceSlice.class);
+        this.rules = context.informers().of(DeviceTaintRule.class);
+        this.ruleStatus = ruleStatus;
+        this.clock = context.clock();
+        this.eviction = new TimedPodEviction(WORDS, client, context.events(client, ACCOUNT), clock);
     }
 
-    public static ControllerRunner<ObjectName> runner(ControllerContext context) {
+    public static List<ControllerRunner<ObjectName>> runners(ControllerContext context) {
         Informer<Pod> pods = context.informers().of(Pod.class);
         Informer<ResourceClaim> claims = context.informers().of(ResourceClaim.class);
         Informer<ResourceSlice> slices = context.informers().of(ResourceSlice.class);
-        claims.index(BY_POOL, claim -> devices(claim)
+        claims.index(BY_POOL, claim -> DeviceUsers.devices(claim)
                 .map(device -> pool(device.getDriver(), device.getPool()))
                 .distinct()
                 .toList());
         slices.index(BY_POOL, slice -> List.of(pool(slice)));
         KubernetesClient client = context.clientFor(ACCOUNT);
-        return context.runner(
-                        "device-taint-eviction",
-                        new DeviceTaintController(
-                                pods,
-                                claims,
-                                slices,
-                                new TimedPodEviction(WORDS, client, context.events(client, ACCOUNT), context.clock())))
+        DeviceTaintRuleStatusController ruleStatus = new DeviceTaintRuleStatusController(context, client);
+        ControllerRunner<ObjectName> evictions = context.runner(
+                        "device-taint-eviction", new DeviceTaintController(context, client, ruleStatus))
                 .fedBy(KeySource.of(
                         pods, pod -> PodResourceClaims.claims(pod).findAny().map(claim -> ObjectName.of(pod)).stream()))
-                .fedBy(KeySource.of(claims, DeviceTaintController::users))
+                .fedBy(KeySource.of(claims, DeviceUsers::pods))
                 .fedBy(KeySource.of(slices, slice -> claims.indexed(BY_POOL, pool(slice)).stream()
-                        .flatMap(DeviceTaintController::users)))
+                        .flatMap(DeviceUsers::pods)))
+                .fedBy(KeySource.of(context.informers().of(DeviceTaintRule.class), rule -> claims.stream()
+                        .filter(claim ->
+                                DeviceUsers.devices(claim).anyMatch(device -> DeviceUsers.selects(rule, device)))
+                        .flatMap(DeviceUsers::pods)))
                 .build();
+        return List.of(evictions, ruleStatus.runner(context));
     }
 
     private static String pool(ResourceSlice slice) {
@@ -75,22 +86,6 @@ public final class DeviceTaintController implements Reconciler<ObjectName> {
 
     private static String pool(String driver, String name) {
         return driver + "/" + name;
-    }
-
-    private static Stream<DeviceRequestAllocationResult> devices(ResourceClaim claim) {
-        return claim.getStatus() == null
-                        || claim.getStatus().getAllocation() == null
-                        || claim.getStatus().getAllocation().getDevices() == null
-                ? Stream.empty()
-                : claim.getStatus().getAllocation().getDevices().getResults().stream();
-    }
-
-    private static Stream<ObjectName> users(ResourceClaim claim) {
-        return claim.getStatus() == null
-                ? Stream.empty()
-                : claim.getStatus().getReservedFor().stream()
-                        .filter(user -> "pods".equals(user.getResource()))
-                        .map(user -> new ObjectName(claim.getMetadata().getNamespace(), user.getName()));
     }
 
     @Override
@@ -102,23 +97,46 @@ public final class DeviceTaintController implements Reconciler<ObjectName> {
             return Result.done();
         }
         Pod pod = found.get();
-        return !PodStatusAccessors.isScheduled(pod) || end(pod, Instant.EPOCH).isEmpty()
-                ? eviction.spare(pod)
-                : eviction.evict(pod, since -> end(pod, since).orElse(since));
+        if (!PodStatusAccessors.isScheduled(pod) || end(pod, Instant.EPOCH).isEmpty()) {
+            return eviction.spare(pod);
+        }
+        rules.stream().filter(rule -> isDue(pod, rule)).forEach(rule -> ruleStatus.recordEviction(rule, pod));
+        return eviction.evict(pod, since -> end(pod, since).orElse(since));
+    }
+
+    private boolean isDue(Pod pod, DeviceTaintRule rule) {
+        Instant now = clock.instant();
+        return devicesOf(pod)
+                .filter(device -> DeviceUsers.selects(rule, device))
+                .flatMap(device ->
+                        DeviceTaintDeadline.end(
+                                device.getTolerations(), List.of(rule.getSpec().getTaint()), now)
+                                .stream())
+                .anyMatch(end -> !end.isAfter(now));
     }
 
     private Optional<Instant> end(Pod pod, Instant seen) {
+        return devicesOf(pod)
+                .flatMap(allocated ->
+                        DeviceTaintDeadline.end(allocated.getTolerations(), taints(allocated), seen).stream())
+                .min(Instant::compareTo);
+    }
+
+    private List<DeviceTaint> taints(DeviceRequestAllocationResult allocated) {
+        return Stream.concat(
+                        device(allocated).stream().flatMap(device -> device.getTaints().stream()),
+                        DeviceTaintRules.taints(
+                                rules.stream(), allocated.getDriver(), allocated.getPool(), allocated.getDevice()))
+                .toList();
+    }
+
+    private Stream<DeviceRequestAllocationResult> devicesOf(Pod pod) {
         return PodResourceClaims.claims(pod)
                 .flatMap(name -> claims.get(name).stream())
                 .filter(claim -> claim.getStatus() != null
                         && claim.getStatus().getReservedFor().stream()
                                 .anyMatch(user -> pod.getMetadata().getUid().equals(user.getUid())))
-                .flatMap(DeviceTaintController::devices)
-                .flatMap(allocated -> device(allocated)
-                        .flatMap(
-                                device -> DeviceTaintDeadline.end(allocated.getTolerations(), device.getTaints(), seen))
-                        .stream())
-                .min(Instant::compareTo);
+                .flatMap(DeviceUsers::devices);
     }
 
     /** While a driver renews its pool, slices of an older generation are still there and say nothing. */

@@ -10,7 +10,7 @@ import org.nakhoda.client.meta.Timestamps;
 
 /** How long a pod may use a device that has NoExecute taints. */
 final class DeviceTaintDeadline {
-    private static final String NO_EXECUTE = "NoExecute";
+    static final String NO_EXECUTE = "NoExecute";
 
     private DeviceTaintDeadline() {}
 

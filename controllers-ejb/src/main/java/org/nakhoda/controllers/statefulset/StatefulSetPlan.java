@@ -1,16 +1,19 @@
 package org.nakhoda.controllers.statefulset;
 
+import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetUpdateStrategy;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.nakhoda.client.meta.IntOrPercent;
 import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.controllers.pod.PodStatusAccessors;
 
@@ -71,8 +74,7 @@ record StatefulSetPlan(List<Integer> create, List<Pod> delete, boolean shrinks) 
             }
             return nextRepair(ordinals, kept)
                     .orElseGet(() -> surplus.isEmpty()
-                            ? new StatefulSetPlan(
-                                    List.of(), outdated(ordinals, kept).stream().toList())
+                            ? new StatefulSetPlan(List.of(), outdated(ordinals, kept))
                             : oneLess(surplus));
         }
 
@@ -97,7 +99,7 @@ record StatefulSetPlan(List<Integer> create, List<Pod> delete, boolean shrinks) 
             return Optional.empty();
         }
 
-        /** Only the change to a new template goes pod by pod here, too. */
+        /** Only the change to a new template is limited here, too. */
         private StatefulSetPlan allAtOnce(
                 Ordinals ordinals, NavigableMap<Integer, Pod> kept, NavigableMap<Integer, Pod> surplus) {
             List<Integer> missing = IntStream.range(ordinals.first(), ordinals.end())
@@ -126,20 +128,32 @@ record StatefulSetPlan(List<Integer> create, List<Pod> delete, boolean shrinks) 
             return new StatefulSetPlan(List.of(), wait ? List.of() : List.of(last), true);
         }
 
-        /** From the last pod down, the first one with another template goes, if all behind it are well. */
-        private Optional<Pod> outdated(Ordinals ordinals, NavigableMap<Integer, Pod> kept) {
-            for (int ordinal = ordinals.end() - 1; isRolling(set) && ordinal >= partition(set); ordinal--) {
-                Pod pod = kept.get(ordinal);
-                if (pod != null
-                        && !revision.equals(StatefulSetPodFactory.revision(pod))
-                        && !OwnerReferences.isTerminating(pod)) {
-                    return Optional.of(pod);
-                }
-                if (pod == null || !isAvailable(pod)) {
-                    return Optional.empty();
+        /** From the last pod down, those with another template: all that are unavailable anyway, and others as far as the budget allows. */
+        private List<Pod> outdated(Ordinals ordinals, NavigableMap<Integer, Pod> kept) {
+            if (!isRolling(set)) {
+                return List.of();
+            }
+            int replicas = ordinals.end() - ordinals.first();
+            long budget = maxUnavailable(replicas)
+                    - (replicas
+                            - kept.values().stream().filter(this::isAvailable).count());
+            List<Pod> outdated = new ArrayList<>();
+            for (Pod pod : kept.tailMap(partition(set), true).descendingMap().values()) {
+                if (!revision.equals(StatefulSetPodFactory.revision(pod))
+                        && !OwnerReferences.isTerminating(pod)
+                        && (!isAvailable(pod) || budget-- > 0)) {
+                    outdated.add(pod);
                 }
             }
-            return Optional.empty();
+            return outdated;
+        }
+
+        private int maxUnavailable(int replicas) {
+            StatefulSetUpdateStrategy strategy = set.getSpec().getUpdateStrategy();
+            IntOrString limit = strategy == null || strategy.getRollingUpdate() == null
+                    ? null
+                    : strategy.getRollingUpdate().getMaxUnavailable();
+            return Math.max(1, IntOrPercent.of(limit, replicas, IntOrPercent.Rounding.DOWN, 1));
         }
     }
 }

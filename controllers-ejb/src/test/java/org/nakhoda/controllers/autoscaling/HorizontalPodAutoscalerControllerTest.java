@@ -131,7 +131,8 @@ class HorizontalPodAutoscalerControllerTest {
                 .containsExactly(
                         "AbleToScale=True SucceededRescale",
                         "ScalingActive=True ValidMetricFound",
-                        "ScalingLimited=False DesiredWithinRange");
+                        "ScalingLimited=False DesiredWithinRange",
+                        "ScaledToZero=False NotScaledToZero");
         assertThat(api.reads()).contains(PODS + "?labelSelector=app=web");
     }
 
@@ -213,6 +214,50 @@ class HorizontalPodAutoscalerControllerTest {
 
         assertThat(conditions(lastStatus("web"))).contains("ScalingActive=False ScalingDisabled");
         assertThat(api.writesTo("/scale")).isEmpty();
+    }
+
+    @Test
+    void anAutoscalerThatHasScaledToZeroScalesUpAgain() {
+        MetricSpec queue = new MetricSpecBuilder()
+                .withType("External")
+                .withNewExternal()
+                .withNewMetric()
+                .withName("queue/length")
+                .endMetric()
+                .withNewTarget()
+                .withType("Value")
+                .withValue(new Quantity("30"))
+                .endTarget()
+                .endExternal()
+                .build();
+        autoscalers.add(new HorizontalPodAutoscalerBuilder(autoscaler("web", queue))
+                .editSpec()
+                .withMinReplicas(0)
+                .withNewBehavior()
+                .withNewScaleDown()
+                .withStabilizationWindowSeconds(0)
+                .endScaleDown()
+                .endBehavior()
+                .endSpec()
+                .build());
+        deployment(2);
+        api.serve(QUEUE, "{\"items\":[{\"value\":\"0\"}]}");
+        controller.reconcile(WEB);
+        assertThat(lastStatus("web").getDesiredReplicas()).isZero();
+        assertThat(conditions(lastStatus("web"))).contains("ScaledToZero=True ScaledToZero");
+
+        autoscalers.set(
+                0,
+                new HorizontalPodAutoscalerBuilder(autoscalers.get(0))
+                        .withStatus(lastStatus("web"))
+                        .build());
+        deployment(0);
+        api.serve(QUEUE, "{\"items\":[{\"value\":\"45\"}]}");
+        now = NOON.plusSeconds(60);
+        controller.reconcile(WEB);
+
+        assertThat(lastStatus("web").getDesiredReplicas()).isEqualTo(2);
+        assertThat(conditions(lastStatus("web"))).contains("ScaledToZero=False NotScaledToZero");
     }
 
     @Test

@@ -7,6 +7,7 @@ import static org.nakhoda.controllers.pod.PodFixtures.pod;
 import static org.nakhoda.controllers.pod.PodFixtures.readyPod;
 import static org.nakhoda.controllers.pod.PodFixtures.terminating;
 
+import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
@@ -16,8 +17,11 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetStatus;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class StatefulSetPlanTest {
     private static StatefulSet set(int replicas) {
@@ -203,7 +207,7 @@ class StatefulSetPlanTest {
     }
 
     @Test
-    void aParallelSetDoesAllInOneGoButChangesTemplatesPodByPod() {
+    void aParallelSetRepairsAndShrinksAtOnceButUpdatesNoPodWhileOthersAreUnavailable() {
         StatefulSetPlan plan = plan(
                 parallel(set(4)),
                 inPhase(ready(1, "new"), "Failed"),
@@ -212,7 +216,39 @@ class StatefulSetPlanTest {
                 ready(4, "new"));
 
         assertThat(plan.create()).containsExactly(0);
-        assertThat(deleted(plan)).containsExactly("db-1", "db-4", "db-3");
+        assertThat(deleted(plan)).containsExactly("db-1", "db-4");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, db-4", "3, db-4 db-3 db-2", "59%, db-4 db-3", "1%, db-4"})
+    void maxUnavailablePodsAreUpdatedTogether(String limit, String expected) {
+        Pod[] pods =
+                IntStream.range(0, 5).mapToObj(ordinal -> ready(ordinal, "old")).toArray(Pod[]::new);
+
+        assertThat(deleted(plan(withMaxUnavailable(set(5), limit), pods))).containsExactly(expected.split(" "));
+        assertThat(deleted(plan(parallel(withMaxUnavailable(set(5), limit)), pods)))
+                .containsExactly(expected.split(" "));
+    }
+
+    @Test
+    void aMissingPodCountsAsUnavailable() {
+        StatefulSet set = parallel(withMaxUnavailable(set(4), "2"));
+
+        assertThat(deleted(plan(set, ready(0, "old"), ready(1, "old"), ready(2, "old"))))
+                .containsExactly("db-2");
+    }
+
+    private static StatefulSet withMaxUnavailable(StatefulSet set, String limit) {
+        return new StatefulSetBuilder(set)
+                .editSpec()
+                .withNewUpdateStrategy()
+                .withNewRollingUpdate()
+                .withMaxUnavailable(
+                        limit.endsWith("%") ? new IntOrString(limit) : new IntOrString(Integer.valueOf(limit)))
+                .endRollingUpdate()
+                .endUpdateStrategy()
+                .endSpec()
+                .build();
     }
 
     @Test

@@ -9,6 +9,8 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.authentication.TokenRequest;
 import io.fabric8.kubernetes.api.model.authentication.TokenRequestBuilder;
+import io.fabric8.kubernetes.api.model.certificates.v1.ClusterTrustBundle;
+import io.fabric8.kubernetes.api.model.certificates.v1.ClusterTrustBundleList;
 import io.fabric8.kubernetes.api.model.node.v1.RuntimeClass;
 import io.fabric8.kubernetes.api.model.storage.CSIDriver;
 import io.fabric8.kubernetes.api.model.storage.CSIDriverSpec;
@@ -109,6 +111,24 @@ public final class ApiReferencedObjects implements ReferencedObjects {
         return recent(
                 new Key(PersistentVolume.class, "", name),
                 () -> SafeReferenceLookup.get(client.persistentVolumes(), name));
+    }
+
+    @Override
+    public Optional<ClusterTrustBundle> trustBundle(String name) {
+        return recent(
+                new Key(ClusterTrustBundle.class, "", name),
+                () -> SafeReferenceLookup.get(client.resources(ClusterTrustBundle.class), name));
+    }
+
+    @Override
+    public List<ClusterTrustBundle> trustBundles(String signer) {
+        return recent(
+                        new Key(ClusterTrustBundleList.class, "", signer),
+                        () -> Optional.of(client.resources(ClusterTrustBundle.class)
+                                .withField("spec.signerName", signer)
+                                .list()
+                                .getItems()))
+                .orElseThrow();
     }
 
     /** The handler of a RuntimeClass. */

@@ -6,7 +6,9 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.certificates.v1.ClusterTrustBundle;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.nakhoda.node.runtime.PodIdentity;
@@ -23,6 +25,10 @@ public interface ReferencedObjects {
     Optional<PersistentVolumeClaim> claim(String namespace, String name);
 
     Optional<PersistentVolume> volume(String name);
+
+    Optional<ClusterTrustBundle> trustBundle(String name);
+
+    List<ClusterTrustBundle> trustBundles(String signer);
 
     /** The Services that pods of a namespace get variables for: the namespace's own and the API server's. */
     Collection<Service> services(String namespace);

@@ -32,7 +32,7 @@ import org.nakhoda.node.spec.HugePages;
 /** Builds the Node object and its status. Pure but for the facts about the machine. */
 final class NodeObjectBuilder {
     /** The Kubernetes release whose behaviour this agent has. */
-    static final String VERSION = "v1.36.0+nakhoda";
+    static final String VERSION = "v1.37.0+nakhoda";
 
     /** What the scheduler and the API server ask a node for before they give it such pods. The API wants them sorted. */
     private static final List<String> FEATURES = List.of(

@@ -50,9 +50,7 @@ final class PodConditions {
         result = KIND.with(result, initialized(present));
         result = KIND.with(result, ready(containersReady, present));
         result = KIND.with(result, containersReady);
-        if (KIND.find(result, NodeOwnedConditions.SCHEDULED).isEmpty()) {
-            result = KIND.with(result, condition(NodeOwnedConditions.SCHEDULED, true, null, null));
-        }
+        result = KIND.with(result, condition(NodeOwnedConditions.SCHEDULED, true, null, null));
         if (RestartRules.mayRestartAll(pod)) {
             result = KIND.with(result, restarting());
         }

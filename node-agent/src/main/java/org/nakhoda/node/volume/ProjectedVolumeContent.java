@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.ConfigMapVolumeSource;
 import io.fabric8.kubernetes.api.model.DownwardAPIVolumeFile;
 import io.fabric8.kubernetes.api.model.KeyToPath;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodCertificateProjection;
 import io.fabric8.kubernetes.api.model.ProjectedVolumeSource;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretProjection;
@@ -32,10 +33,12 @@ final class ProjectedVolumeContent {
     private static final long DEFAULT_TOKEN_SECONDS = 3600;
 
     private final ReferencedObjects objects;
+    private final PodCertificates certificates;
     private final PodWorkerHeapBudget.Lease lease;
 
     /** @param lease for one volume, until it is written */
-    ProjectedVolumeContent(ReferencedObjects objects, PodWorkerHeapBudget.Lease lease) {
+    ProjectedVolumeContent(ReferencedObjects objects, PodCertificates certificates, PodWorkerHeapBudget.Lease lease) {
+        this.certificates = certificates;
         this.lease = lease;
         this.objects = objects;
     }
@@ -66,10 +69,13 @@ final class ProjectedVolumeContent {
         return payload;
     }
 
-    VolumePayload of(Pod pod, DownwardApi.Placement placement, ProjectedVolumeSource source) throws VolumeException {
+    VolumePayload of(Pod pod, DownwardApi.Placement placement, String volume, ProjectedVolumeSource source)
+            throws VolumeException {
         VolumePayload payload = new VolumePayload(lease);
         int mode = mode(source.getDefaultMode());
-        for (VolumeProjection part : source.getSources()) {
+        boolean issued = true;
+        for (int i = 0; i < source.getSources().size(); i++) {
+            VolumeProjection part = source.getSources().get(i);
             ConfigMapProjection configMap = part.getConfigMap();
             SecretProjection secret = part.getSecret();
             if (configMap != null) {
@@ -80,9 +86,20 @@ final class ProjectedVolumeContent {
                 addDownward(payload, pod, placement, part.getDownwardAPI().getItems(), mode);
             } else if (part.getServiceAccountToken() != null) {
                 addToken(payload, pod, part.getServiceAccountToken(), mode);
-            } else {
-                throw new VolumeException("a projected volume's source is of a kind that this node does not support");
+            } else if (part.getClusterTrustBundle() != null) {
+                addCredential(
+                        payload,
+                        pod,
+                        part.getClusterTrustBundle().getPath(),
+                        TrustBundleContent.of(part.getClusterTrustBundle(), objects),
+                        mode);
+            } else if (part.getPodCertificate() != null) {
+                issued &= addCertificate(payload, pod, volume + "/" + i, part.getPodCertificate(), mode);
             }
+        }
+        if (!issued) {
+            throw VolumeException.pending(
+                    "the signer has not issued the certificate yet; see kubectl get podcertificaterequests");
         }
         return payload;
     }
@@ -172,14 +189,39 @@ final class ProjectedVolumeContent {
                 account == null || account.isEmpty() ? "default" : account,
                 token.getAudience() == null ? "" : token.getAudience(),
                 token.getExpirationSeconds() == null ? DEFAULT_TOKEN_SECONDS : token.getExpirationSeconds());
-        Optional<Long> user = onlyUser(pod);
-        boolean shared = PodSpecs.fsGroup(pod).isPresent() || user.isEmpty();
-        payload.add(
-                token.getPath(),
-                new VolumePayload.Content(
-                        text.getBytes(StandardCharsets.UTF_8),
-                        PodSpecs.fsGroup(pod).isPresent() ? PRIVATE_MODE : shared ? mode : PRIVATE_MODE,
-                        shared ? null : user.get()));
+        addCredential(payload, pod, token.getPath(), text, mode);
+    }
+
+    /** @return false if the certificate has not been issued yet */
+    private boolean addCertificate(VolumePayload payload, Pod pod, String id, PodCertificateProjection source, int mode)
+            throws VolumeException {
+        PodCertificates.Credential credential =
+                certificates.get(pod, id, source).orElse(null);
+        if (credential != null) {
+            addCredential(payload, pod, source.getCredentialBundlePath(), credential.key() + credential.chain(), mode);
+            addCredential(payload, pod, source.getKeyPath(), credential.key(), mode);
+            addCredential(payload, pod, source.getCertificateChainPath(), credential.chain(), mode);
+        }
+        return credential != null;
+    }
+
+    /**
+     * A file that is private to the pod's user or {@code fsGroup}, if it has either.
+     *
+     * @param path null if the file is not wanted
+     */
+    private static void addCredential(VolumePayload payload, Pod pod, String path, String text, int mode)
+            throws VolumeException {
+        if (path != null) {
+            Optional<Long> user = onlyUser(pod);
+            boolean restricted = user.isPresent() || PodSpecs.fsGroup(pod).isPresent();
+            payload.add(
+                    path,
+                    new VolumePayload.Content(
+                            text.getBytes(StandardCharsets.UTF_8),
+                            restricted ? PRIVATE_MODE : mode,
+                            user.orElse(null)));
+        }
     }
 
     /** The user that all containers of the pod run as, if the specification says so. */

@@ -25,6 +25,7 @@ import org.nakhoda.node.spec.PodSpecs;
 public final class VolumeManager {
     private final PodDirectoryLayout files;
     private final ReferencedObjects objects;
+    private final PodCertificates certificates;
     private final PodWorkerHeapBudget budget = new PodWorkerHeapBudget(48 << 20);
     private final LocalPersistentVolumes claimed;
     private final CsiMountedVolumes drivers;
@@ -36,7 +37,9 @@ public final class VolumeManager {
             ReferencedObjects objects,
             Supplier<Optional<Node>> node,
             CsiMountedVolumes drivers,
+            PodCertificates certificates,
             PodEvents events) {
+        this.certificates = certificates;
         this.drivers = drivers;
         this.files = files;
         this.layout = new KubeletVolumePaths(files.kubelet());
@@ -56,7 +59,7 @@ public final class VolumeManager {
                 continue; // the runtime mounts it
             }
             try (PodWorkerHeapBudget.Lease lease = budget.lease()) {
-                Path path = prepare(pod, placement, volume, new ProjectedVolumeContent(objects, lease));
+                Path path = prepare(pod, placement, volume, new ProjectedVolumeContent(objects, certificates, lease));
                 Optional<KubeletVolumePaths.Plugin> plugin = KubeletVolumePaths.Plugin.of(volume);
                 if (plugin.isPresent()) {
                     layout.show(pod.getMetadata().getUid(), plugin.get(), volume.getName(), path);
@@ -117,8 +120,15 @@ public final class VolumeManager {
             return written(files.volume(uid, volume.getName()), payload, group);
         }
         if (volume.getProjected() != null) {
-            VolumePayload payload = content.of(pod, placement, volume.getProjected());
-            return written(files.memoryVolume(uid, volume.getName()), payload, group);
+            Path directory = files.memoryVolume(uid, volume.getName());
+            try {
+                return written(directory, content.of(pod, placement, volume.getName(), volume.getProjected()), group);
+            } catch (VolumeException e) {
+                if (e.isPending() && Files.exists(directory.resolve(AtomicWriter.DATA))) {
+                    return directory;
+                }
+                throw e;
+            }
         }
         Optional<Path> ofDriver = drivers.path(pod, volume.getName());
         if (ofDriver.isPresent() || volume.getCsi() != null) {
@@ -166,5 +176,6 @@ public final class VolumeManager {
         DirectoryTrees.delete(files.memoryOf(uid));
         DirectoryTrees.delete(files.pod(uid));
         objects.forget(uid);
+        certificates.forget(uid);
     }
 }

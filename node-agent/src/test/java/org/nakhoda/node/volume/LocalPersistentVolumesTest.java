@@ -20,9 +20,11 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
+import io.fabric8.kubernetes.api.model.certificates.v1.ClusterTrustBundle;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -178,6 +180,7 @@ class LocalPersistentVolumesTest {
                         new OneClaim(volume),
                         () -> Optional.of(node("n1", Map.of())),
                         CsiMountedVolumes.NONE,
+                        new PodCertificates(null, Optional::empty, PodEvents.NONE, InstantSource.system()),
                         PodEvents.NONE)
                 .prepare(pod, null);
 
@@ -198,6 +201,7 @@ class LocalPersistentVolumesTest {
                 new OneClaim(local(DirectoryVolumeConventions.path("c1"))),
                 () -> Optional.of(node("n1", Map.of())),
                 CsiMountedVolumes.NONE,
+                new PodCertificates(null, Optional::empty, PodEvents.NONE, InstantSource.system()),
                 PodEvents.NONE);
         Path shown = data.resolve("node/kubelet/pods/p1/volumes");
         Path ofDriver = Files.createDirectories(shown.resolve("kubernetes.io~csi/disk/mount"));
@@ -257,6 +261,16 @@ class LocalPersistentVolumesTest {
 
     /** A cluster with one bound claim and its volume. */
     private record OneClaim(PersistentVolume persistent) implements ReferencedObjects {
+        @Override
+        public Optional<ClusterTrustBundle> trustBundle(String name) {
+            return Optional.empty();
+        }
+
+        @Override
+        public List<ClusterTrustBundle> trustBundles(String signer) {
+            return List.of();
+        }
+
         @Override
         public Optional<PersistentVolumeClaim> claim(String namespace, String name) {
             return Optional.of(new PersistentVolumeClaimBuilder()
@@ -340,7 +354,12 @@ class LocalPersistentVolumesTest {
                         .withNewGitRepo(".", "/var/lib/other", "")
                         .build()));
         VolumeManager volumes = new VolumeManager(
-                PodDirectoryLayout.under(data), null, Optional::empty, CsiMountedVolumes.NONE, PodEvents.NONE);
+                PodDirectoryLayout.under(data),
+                null,
+                Optional::empty,
+                CsiMountedVolumes.NONE,
+                new PodCertificates(null, Optional::empty, PodEvents.NONE, InstantSource.system()),
+                PodEvents.NONE);
 
         assertThatThrownBy(() -> volumes.prepare(pod, null))
                 .hasMessageContaining("this node supports volumes of the types");

@@ -34,8 +34,8 @@ public final class InformerStorageLister implements StorageLister {
 
     // What is asked for every node is kept apart from the informers' packed objects.
 
-    /** By node, then by driver. */
-    private final Map<String, Map<String, Integer>> limits = new ConcurrentHashMap<>();
+    /** By node, then by installed driver. */
+    private final Map<String, Map<String, OptionalInt>> limits = new ConcurrentHashMap<>();
 
     /** By node: the names of volumes by those of their attachments. */
     private final Map<String, Map<String, String>> attached = new ConcurrentHashMap<>();
@@ -82,14 +82,15 @@ public final class InformerStorageLister implements StorageLister {
         });
     }
 
-    private static Map<String, Integer> limits(CSINode node) {
-        Map<String, Integer> limits = new HashMap<>();
+    private static Map<String, OptionalInt> limits(CSINode node) {
+        Map<String, OptionalInt> limits = new HashMap<>();
         if (node.getSpec() != null) {
-            node.getSpec().getDrivers().stream()
-                    .filter(driver -> driver.getAllocatable() != null
-                            && driver.getAllocatable().getCount() != null)
-                    .forEach(driver ->
-                            limits.put(driver.getName(), driver.getAllocatable().getCount()));
+            for (var driver : node.getSpec().getDrivers()) {
+                Integer count = driver.getAllocatable() == null
+                        ? null
+                        : driver.getAllocatable().getCount();
+                limits.put(driver.getName(), count == null ? OptionalInt.empty() : OptionalInt.of(count));
+            }
         }
         return limits;
     }
@@ -126,8 +127,12 @@ public final class InformerStorageLister implements StorageLister {
 
     @Override
     public OptionalInt limit(String node, String driver) {
-        Integer limit = limits.getOrDefault(node, Map.of()).get(driver);
-        return limit == null ? OptionalInt.empty() : OptionalInt.of(limit);
+        return limits.getOrDefault(node, Map.of()).getOrDefault(driver, OptionalInt.empty());
+    }
+
+    @Override
+    public boolean hasDriver(String node, String driver) {
+        return limits.getOrDefault(node, Map.of()).containsKey(driver);
     }
 
     @Override

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.resource.v1.AllocationResult;
 import io.fabric8.kubernetes.api.model.resource.v1.DeviceClass;
+import io.fabric8.kubernetes.api.model.resource.v1.DeviceTaintRule;
 import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaim;
 import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaimConsumerReference;
 import io.fabric8.kubernetes.api.model.resource.v1.ResourceSlice;
@@ -40,6 +41,9 @@ public final class DeviceCache {
     @GuardedBy("lock")
     private final Map<String, DevicePool> pools = new TreeMap<>();
 
+    @GuardedBy("lock")
+    private final Map<String, DeviceTaintRule> taintRules = new HashMap<>();
+
     /** Under the empty name those that are not of one node; null when it is out of date. */
     @GuardedBy("lock")
     private Map<String, List<DevicePool>> poolsByNode;
@@ -58,7 +62,22 @@ public final class DeviceCache {
                 slices.remove(pool);
                 pools.remove(pool);
             } else {
-                pools.put(pool, DevicePool.of(ofPool.values()));
+                pools.put(pool, DevicePool.of(ofPool.values(), taintRules.values()));
+            }
+            poolsByNode = null;
+        }
+    }
+
+    public void setTaintRule(DeviceTaintRule rule, boolean exists) {
+        synchronized (lock) {
+            DeviceTaintRule before = exists
+                    ? taintRules.put(rule.getMetadata().getName(), rule)
+                    : taintRules.remove(rule.getMetadata().getName());
+            if (exists && before != null && before.getSpec().equals(rule.getSpec())) {
+                return;
+            }
+            for (Map.Entry<String, Map<String, ResourceSliceSpec>> pool : slices.entrySet()) {
+                pools.put(pool.getKey(), DevicePool.of(pool.getValue().values(), taintRules.values()));
             }
             poolsByNode = null;
         }

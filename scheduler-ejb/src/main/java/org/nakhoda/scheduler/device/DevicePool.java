@@ -2,6 +2,7 @@ package org.nakhoda.scheduler.device;
 
 import io.fabric8.kubernetes.api.model.resource.v1.Counter;
 import io.fabric8.kubernetes.api.model.resource.v1.DeviceCounterConsumption;
+import io.fabric8.kubernetes.api.model.resource.v1.DeviceTaintRule;
 import io.fabric8.kubernetes.api.model.resource.v1.ResourceSliceSpec;
 import java.util.Collection;
 import java.util.HashMap;
@@ -19,7 +20,7 @@ import org.nakhoda.client.pod.ResourceQuantities;
  * @param counters what devices share that are parts of one, by set and name
  */
 record DevicePool(List<PublishedDevice> offers, boolean complete, Map<String, Map<String, Counter>> counters) {
-    static DevicePool of(Collection<ResourceSliceSpec> all) {
+    static DevicePool of(Collection<ResourceSliceSpec> all, Collection<DeviceTaintRule> rules) {
         long generation = all.stream().mapToLong(DevicePool::generation).max().orElseThrow();
         List<ResourceSliceSpec> slices =
                 all.stream().filter(slice -> generation(slice) == generation).toList();
@@ -28,7 +29,8 @@ record DevicePool(List<PublishedDevice> offers, boolean complete, Map<String, Ma
                 slice -> slice.getSharedCounters().forEach(set -> counters.put(set.getName(), set.getCounters())));
         return new DevicePool(
                 slices.stream()
-                        .flatMap(slice -> slice.getDevices().stream().map(device -> new PublishedDevice(device, slice)))
+                        .flatMap(slice ->
+                                slice.getDevices().stream().map(device -> new PublishedDevice(device, slice, rules)))
                         .toList(),
                 slices.size() == slices.get(0).getPool().getResourceSliceCount(),
                 counters);

@@ -108,7 +108,7 @@ record DeviceRequestAlternative(String name, ExactDeviceRequest wanted, DeviceCl
     }
 
     boolean tolerates(PublishedDevice offer) {
-        return offer.device().getTaints().stream()
+        return offer.taints().stream()
                 .filter(taint -> !"None".equals(taint.getEffect()))
                 .allMatch(taint -> wanted.getTolerations().stream()
                         .anyMatch(one -> Tolerations.tolerates(

@@ -4,9 +4,12 @@ import io.fabric8.kubernetes.api.model.NodeSelector;
 import io.fabric8.kubernetes.api.model.resource.v1.Device;
 import io.fabric8.kubernetes.api.model.resource.v1.DeviceAttribute;
 import io.fabric8.kubernetes.api.model.resource.v1.DeviceCapacity;
+import io.fabric8.kubernetes.api.model.resource.v1.DeviceTaint;
+import io.fabric8.kubernetes.api.model.resource.v1.DeviceTaintRule;
 import io.fabric8.kubernetes.api.model.resource.v1.ResourceSliceSpec;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -16,6 +19,7 @@ import org.nakhoda.api.cel.DeviceCelEnvironment;
 import org.nakhoda.api.cel.ExpressionException;
 import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.api.quantity.ResourceList;
+import org.nakhoda.client.pod.DeviceTaintRules;
 import org.nakhoda.client.pod.RequiredNodeAffinity;
 import org.nakhoda.client.pod.ResourceQuantities;
 import org.nakhoda.scheduler.snapshot.NodeInfo;
@@ -27,14 +31,23 @@ final class PublishedDevice {
     private final DeviceId id;
     private final Device device;
     private final ResourceSliceSpec slice;
+    private final List<DeviceTaint> taints;
 
     /** By expression: many claims ask the same. */
     private final Map<String, Boolean> verdicts = new ConcurrentHashMap<>();
 
-    PublishedDevice(Device device, ResourceSliceSpec slice) {
+    PublishedDevice(Device device, ResourceSliceSpec slice, Collection<DeviceTaintRule> rules) {
         this.id = new DeviceId(slice.getDriver(), slice.getPool().getName(), device.getName());
         this.device = device;
         this.slice = slice;
+        this.taints = Stream.concat(
+                        device.getTaints().stream(),
+                        DeviceTaintRules.taints(
+                                rules.stream(),
+                                slice.getDriver(),
+                                slice.getPool().getName(),
+                                device.getName()))
+                .toList();
     }
 
     DeviceId id() {
@@ -43,6 +56,11 @@ final class PublishedDevice {
 
     Device device() {
         return device;
+    }
+
+    /** The driver's taints and those of DeviceTaintRules. */
+    List<DeviceTaint> taints() {
+        return taints;
     }
 
     /** The one node that it is on; null if others may reach it. */

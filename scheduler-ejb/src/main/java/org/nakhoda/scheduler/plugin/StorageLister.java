@@ -29,6 +29,9 @@ public interface StorageLister {
     /** What drivers say that they have left for a class. */
     List<CSIStorageCapacity> capacities(String storageClass);
 
+    /** Whether the node's CSINode lists the driver. */
+    boolean hasDriver(String node, String driver);
+
     /** How many volumes of a driver a node takes; empty if it does not say. */
     OptionalInt limit(String node, String driver);
 

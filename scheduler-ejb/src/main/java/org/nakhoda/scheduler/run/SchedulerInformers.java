@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.resource.v1.DeviceClass;
+import io.fabric8.kubernetes.api.model.resource.v1.DeviceTaintRule;
 import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaim;
 import io.fabric8.kubernetes.api.model.resource.v1.ResourceSlice;
 import io.fabric8.kubernetes.api.model.storage.CSIDriver;
@@ -70,6 +71,7 @@ final class SchedulerInformers {
             to.changed(ClusterEvent.DEVICE_CLASS);
         });
         ofDevices(informers.of(ResourceSlice.class), devices::setSlice, to);
+        ofDevices(informers.of(DeviceTaintRule.class), devices::setTaintRule, to);
         ofDevices(informers.of(ResourceClaim.class), devices::setClaim, to);
     }
 

@@ -8,6 +8,7 @@ import static org.nakhoda.scheduler.SchedulerTestHarness.spec;
 import io.fabric8.kubernetes.api.model.PodExtendedResourceClaimStatus;
 import io.fabric8.kubernetes.api.model.resource.v1.AllocationResult;
 import io.fabric8.kubernetes.api.model.resource.v1.DeviceClass;
+import io.fabric8.kubernetes.api.model.resource.v1.DeviceTaintRule;
 import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaim;
 import io.fabric8.kubernetes.api.model.resource.v1.ResourceSlice;
 import java.time.Duration;
@@ -215,6 +216,19 @@ class DynamicResourcesTest {
         assertThat(devices("admin")).containsExactly("gpu=d0", "gpu=d1");
         assertThat(devices("one")).containsExactly("gpu=d0");
         assertThat(stage.where("all")).isNull();
+    }
+
+    @Test
+    void a_taint_rule_keeps_claims_off_the_devices_that_it_selects() {
+        slice("n1", "{name: d0}, {name: d1}");
+        stage.put(DeviceTaintRule.class, "{metadata: {name: none}, spec: {taint: {key: hot, effect: NoSchedule}}}");
+        stage.put(
+                DeviceTaintRule.class,
+                "{metadata: {name: one}, spec: {deviceSelector: {pool: n1, device: d0}, taint: {key: hot, effect: NoSchedule}}}");
+
+        assertThat(claim("first", "").where("first")).isEqualTo("n1");
+        assertThat(devices("first")).containsExactly("gpu=d1");
+        assertThat(claim("second", "").where("second")).isNull();
     }
 
     @Test

@@ -180,6 +180,19 @@ class VolumePluginsTest {
     }
 
     @Test
+    void a_driver_can_keep_its_pods_off_nodes_that_lack_it() {
+        stage.removeNode("n2")
+                .put(CSIDriver.class, "{metadata: {name: disks}, spec: {preventPodSchedulingIfMissing: true}}");
+        volume("a", "", "n1", "csi: {driver: disks, volumeHandle: a}");
+        bound("a", "a");
+
+        assertThat(stage.pod("early", using("a")).why("early"))
+                .contains(" 1 disks CSI driver is not installed on the node.");
+        stage.storage.limits.put("n1", 2);
+        assertThat(stage.pod("late", using("a")).where("late")).isEqualTo("n1");
+    }
+
+    @Test
     void a_node_takes_so_many_volumes_of_a_driver_attached_ones_included_and_shared_ones_once() {
         stage.removeNode("n2").storage.limits.put("n1", 2);
         for (String name : List.of("a", "b", "c")) {

@@ -3,10 +3,27 @@ package org.nakhoda.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.nakhoda.it.cluster.Eventually.eventually;
 
+import java.math.BigInteger;
+import java.security.KeyPairGenerator;
+import java.security.PublicKey;
+import java.security.Signature;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Base64;
+import java.util.Date;
+import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.nakhoda.api.json.Json;
+import org.nakhoda.api.x509.CertificateRequest;
+import org.nakhoda.api.x509.Pem;
 import org.nakhoda.it.cluster.Kubectl;
 import org.nakhoda.it.cluster.TestCluster;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Persistent volumes, with what a new cluster has. */
 class VolumesIT {
@@ -58,6 +75,77 @@ class VolumesIT {
         in("delete pvc data");
         eventually(() ->
                 assertThat(kubectl.ok("get pv %s --ignore-not-found", volume)).isEmpty());
+    }
+
+    @Test
+    void a_pod_starts_when_its_certificate_is_issued_and_gets_the_api_servers_trust_bundle() throws Exception {
+        kubectl.apply("""
+        apiVersion: v1
+        kind: Pod
+        metadata: {name: tls, namespace: %s}
+        spec:
+          terminationGracePeriodSeconds: 1
+          securityContext: {runAsUser: 1000}
+          containers: [{name: main, image: %s, command: [sleep, "100000"], volumeMounts: [{name: tls, mountPath: /tls}]}]
+          volumes:
+          - name: tls
+            projected:
+              sources:
+              - podCertificate: {signerName: example.com/test, keyType: ECDSAP256, credentialBundlePath: bundle.pem}
+              - clusterTrustBundle: {signerName: kubernetes.io/kube-apiserver-serving, labelSelector: {}, path: ca.pem}
+        """.formatted(namespace, Manifests.IMAGE));
+        JsonNode request = eventually(() -> Json.parse(in("get podcertificaterequests -o json"))
+                .path("items")
+                .required(0));
+        PublicKey key = CertificateRequest.parse(Base64.getDecoder()
+                        .decode(request.at("/spec/stubPKCS10Request").asString()))
+                .publicKey();
+
+        String certificate = issue((ObjectNode) request, key);
+
+        in("wait pod/tls --for=condition=Ready --timeout=120s");
+        String bundle = in("exec tls -- cat /tls/bundle.pem");
+        assertThat(bundle).endsWith(certificate.strip());
+        Signature signature = Signature.getInstance("SHA256withECDSA");
+        signature.initSign(Pem.privateKey(bundle));
+        byte[] signed = signature.sign();
+        signature.initVerify(key);
+        assertThat(signature.verify(signed)).isTrue();
+        assertThat(Pem.certificates(in("exec tls -- cat /tls/ca.pem")))
+                .isEqualTo(
+                        Pem.certificates(in("exec tls -- cat /var/run/secrets/kubernetes.io/serviceaccount/ca.crt")));
+    }
+
+    /** Acts as the signer. */
+    private String issue(ObjectNode request, PublicKey key) throws Exception {
+        Instant start = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+        Instant end = start.plus(Duration.ofHours(1));
+        X500Name name = new X500Name("CN=test");
+        String certificate = Pem.encode(
+                Pem.CERTIFICATE,
+                new JcaX509v3CertificateBuilder(name, BigInteger.ONE, Date.from(start), Date.from(end), name, key)
+                        .build(new JcaContentSignerBuilder("SHA256withECDSA")
+                                .build(KeyPairGenerator.getInstance("EC")
+                                        .generateKeyPair()
+                                        .getPrivate()))
+                        .getEncoded());
+        request.putObject("status")
+                .put("certificateChain", certificate)
+                .put("notBefore", start.toString())
+                .put("notAfter", end.toString())
+                .put("beginRefreshAt", start.plus(Duration.ofMinutes(30)).toString())
+                .putArray("conditions")
+                .addObject()
+                .put("type", "Issued")
+                .put("status", "True")
+                .put("reason", "Signed")
+                .put("lastTransitionTime", start.toString());
+        String path = "/apis/certificates.k8s.io/v1/namespaces/%s/podcertificaterequests/%s/status"
+                .formatted(namespace, request.at("/metadata/name").asString());
+        assertThat(kubectl.withInput(request.toString(), "replace", "--raw", path, "-f", "-")
+                        .toString())
+                .contains("Issued");
+        return certificate;
     }
 
     @Test

@@ -23,13 +23,17 @@ final class SignerPermissions {
      */
     void require(AdmissionRequest request, String verb) {
         String signer = request.old().path("spec").path("signerName").asString("");
-        String domain = signer.substring(0, Math.max(0, signer.indexOf('/')));
-        if (!may(request.user(), verb, signer) && !may(request.user(), verb, domain + "/*")) {
+        if (!allows(request.user(), verb, signer)) {
             throw ApiException.forbidden(
                     REQUESTS,
                     request.name(),
                     "user not permitted to " + verb + " requests with signerName \"" + signer + "\"");
         }
+    }
+
+    boolean allows(UserInfo user, String verb, String signer) {
+        String domain = signer.substring(0, Math.max(0, signer.indexOf('/')));
+        return may(user, verb, signer) || may(user, verb, domain + "/*");
     }
 
     private boolean may(UserInfo user, String verb, String signer) {

@@ -207,6 +207,7 @@ final class BaselineChecks {
                     "net.ipv4.tcp_keepalive_probes",
                     "net.ipv4.tcp_keepalive_time" -> 29;
             case "net.ipv4.tcp_rmem", "net.ipv4.tcp_wmem" -> 32;
+            case "net.ipv4.tcp_notsent_lowat", "net.ipv4.tcp_slow_start_after_idle" -> 37;
             default -> Integer.MAX_VALUE;
         };
     }

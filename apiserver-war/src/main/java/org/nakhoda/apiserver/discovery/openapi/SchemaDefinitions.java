@@ -12,7 +12,6 @@ import java.util.stream.Stream;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.schema.BuiltinSchemas;
-import org.nakhoda.api.schema.EnumValues;
 import org.nakhoda.api.schema.Schema;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -367,8 +366,7 @@ final class SchemaDefinitions {
     }
 
     /** Where a field is a list or a map, its elements are chosen. */
-    private static void choices(ObjectNode field, String definition, String name) {
-        List<String> choices = EnumValues.of(definition, name);
+    private static void choices(ObjectNode field, List<String> choices) {
         if (!choices.isEmpty()) {
             JsonNode chosen = Stream.of("items", "additionalProperties")
                     .map(field::path)
@@ -389,7 +387,7 @@ final class SchemaDefinitions {
             new TreeMap<>(schema.properties()).forEach((name, property) -> {
                 ObjectNode written = properties.putObject(name);
                 field(written, property, name);
-                choices(written, schema.name(), name);
+                choices(written, property.enumValues());
             });
         }
         if (schema.values() != null) {

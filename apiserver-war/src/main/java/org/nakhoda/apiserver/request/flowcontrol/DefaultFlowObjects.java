@@ -8,7 +8,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The FlowSchemas and PriorityLevelConfigurations that Kubernetes 1.36 begins with. The mandatory ones are put right whatever
+ * The FlowSchemas and PriorityLevelConfigurations that Kubernetes 1.37 begins with. The mandatory ones are put right whatever
  * anybody makes of them; the others belong to the administrator who says so in their annotation.
  */
 final class DefaultFlowObjects {

@@ -157,12 +157,10 @@ public final class AccessReviewHandler {
         JsonNode path = spec.path("nonResourceAttributes");
         if (resource.isObject() && path.isObject()) {
             errors.invalid(
-                    "spec.nonResourceAttributes", path, "cannot be specified in combination with resourceAttributes");
+                    "spec", path, "nonResourceAttributes cannot be specified in combination with resourceAttributes");
         } else if (!resource.isObject() && !path.isObject()) {
             errors.invalid(
-                    "spec.resourceAttributes",
-                    resource,
-                    "exactly one of nonResourceAttributes or resourceAttributes must be specified");
+                    "spec", resource, "exactly one of nonResourceAttributes or resourceAttributes must be specified");
         }
         if (!self && text(spec, "user").isEmpty() && spec.path("groups").isEmpty()) {
             errors.invalid("spec.user", spec.path("user"), "at least one of user or group must be specified");

@@ -3,6 +3,8 @@ package org.nakhoda.apiserver.extension.customresource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.apiserver.testing.SharedApiServer;
 import org.nakhoda.apiserver.testing.TestClient;
@@ -93,6 +95,41 @@ class CustomResourceValidationRulesTest {
                 .isEqualTo(
                         "spec.validation.openAPIV3Schema.properties[spec].anyOf[0].type: Forbidden: must be empty to be"
                                 + " structural");
+    }
+
+    @Test
+    void a_rule_may_name_a_reserved_word_with_or_without_escaping() {
+        declare(
+                "{type: object, properties: {namespace: {type: string}}, x-kubernetes-validations: [{rule: \"!has(self.namespace) || self.namespace + self.__namespace__ == 'aa'\"}]}");
+
+        admin.post(boats(), boat("{namespace: b}")).expect(422);
+        admin.post(boats(), boat("{namespace: a}")).expect(201);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+    {type: array, x-kubernetes-preserve-unknown-fields: true, items: {type: object}}                       | [{a: 1}]            | [{"a":1}]
+    {type: array, x-kubernetes-preserve-unknown-fields: true, items: {type: array, items: {type: object}}} | [[{a: 1}]]          | [[{"a":1}]]
+    {type: array, x-kubernetes-preserve-unknown-fields: true, items: {type: object, properties: {b: {type: object}}}} | [{b: {c: 1}}] | [{"b":{}}]
+    {type: array, items: {type: object}}                                                                   | [{a: 1}]            | [{}]
+    {type: array, items: {type: integer, default: 7}}                                                      | [1, null]           | [1,7]
+    {type: object, additionalProperties: {type: integer}}                                                  | {a: 1, b: null}     | {"a":1}
+    {type: object, additionalProperties: {type: integer, default: 7}}                                      | {b: null}           | {"b":7}
+    {type: object, additionalProperties: {type: integer, default: 7, nullable: true}}                      | {b: null}           | {"b":null}
+    """)
+    void lists_and_maps_are_pruned_and_defaulted(String schema, String sent, String stored) {
+        declare(schema);
+
+        assertThat(admin.post(boats(), boat(sent)).expect(201).path("spec")).hasToString(stored);
+    }
+
+    @Test
+    void the_cost_of_a_rule_counts_on_names_of_at_most_253_characters() {
+        declare(
+                "{type: object, x-kubernetes-embedded-resource: true, x-kubernetes-preserve-unknown-fields: true, x-kubernetes-validations: [{rule: \"self.metadata.name.contains(self.metadata.name)\"}]}");
+
+        admin.post(boats(), boat("{apiVersion: v1, kind: Pod, metadata: {name: a}}"))
+                .expect(201);
     }
 
     @Test

@@ -37,6 +37,11 @@ class ResourceMetricsApiTest {
             }
 
             nodesAreTold(leader);
+            assertThat(leader.get("/apis/metrics.k8s.io/v1/nodes/w1")
+                            .expect(200)
+                            .path("apiVersion")
+                            .asString())
+                    .isEqualTo("metrics.k8s.io/v1");
             podsAreTold(leader);
             podsAreTold(follower);
             theConsoleIsTold(leader);
@@ -55,7 +60,7 @@ class ResourceMetricsApiTest {
                         .expect(200)
                         .at("/preferredVersion/version")
                         .asString())
-                .isEqualTo("v1beta1");
+                .isEqualTo("v1");
         JsonNode groups = client.get("/apis", AGGREGATED).expect(200).path("items");
         JsonNode last = groups.get(groups.size() - 1);
         assertThat(last.at("/metadata/name").asString()).isEqualTo("metrics.k8s.io");

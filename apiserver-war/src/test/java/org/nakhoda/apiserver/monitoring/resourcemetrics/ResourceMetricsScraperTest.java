@@ -18,7 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Rounds without a timer, by a clock that the test sets. */
 class ResourceMetricsScraperTest {
-    private static final ResourceType NODES = MetricsKinds.declareNode();
+    private static final ResourceType NODES = MetricsKinds.declareNode("v1");
 
     private final MemoryStore store = new MemoryStore();
     private final List<String> asked = new ArrayList<>();

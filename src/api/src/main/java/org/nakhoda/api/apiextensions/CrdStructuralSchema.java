@@ -30,7 +30,10 @@ final class CrdStructuralSchema implements Schema {
     private final boolean open;
     private final boolean nullable;
 
-    private CrdStructuralSchema(JsonNode node, Map<String, Schema> properties) {
+    /** @param inOpenList whether the node describes the items of a list that preserves unknown fields, which then holds for them, too */
+    private CrdStructuralSchema(JsonNode node, Map<String, Schema> properties, boolean inOpenList) {
+        boolean preserves =
+                inOpenList || node.path("x-kubernetes-preserve-unknown-fields").asBoolean(false);
         this.declared = node;
         this.type = type(node);
         this.description = node.path("description").asString("");
@@ -42,7 +45,7 @@ final class CrdStructuralSchema implements Schema {
         this.required = Set.copyOf(names);
         JsonNode additional = node.path("additionalProperties");
         this.values = additional.isObject() ? of(additional) : null;
-        this.items = type == Type.ARRAY ? of(node.path("items")) : null;
+        this.items = type == Type.ARRAY ? of(node.path("items"), preserves) : null;
         String list = node.path("x-kubernetes-list-type").asString("");
         this.listType = list.isEmpty() ? null : list;
         List<String> keys = new ArrayList<>();
@@ -51,25 +54,28 @@ final class CrdStructuralSchema implements Schema {
         String map = node.path("x-kubernetes-map-type").asString("");
         this.mapType = map.isEmpty() ? null : map;
         this.defaultValue = node.get("default");
-        this.open = node.path("x-kubernetes-preserve-unknown-fields").asBoolean(false)
-                || additional.isBoolean() && additional.asBoolean();
+        this.open = preserves || additional.isBoolean() && additional.asBoolean();
         this.nullable = node.path("nullable").asBoolean(false);
     }
 
     /** A part of an object. */
     static Schema of(JsonNode node) {
+        return of(node, false);
+    }
+
+    private static Schema of(JsonNode node, boolean inOpenList) {
         Map<String, Schema> properties = properties(node);
         if (node.path("x-kubernetes-embedded-resource").asBoolean(false)) {
             addIdentity(properties);
         }
-        return new CrdStructuralSchema(node, properties);
+        return new CrdStructuralSchema(node, properties, inOpenList);
     }
 
     /** A whole object, to which every kind's own fields belong; a kind without a schema keeps everything. */
     static Schema ofKind(JsonNode node) {
         Map<String, Schema> properties = properties(node);
         addIdentity(properties);
-        return new CrdStructuralSchema(node, properties);
+        return new CrdStructuralSchema(node, properties, false);
     }
 
     private static Map<String, Schema> properties(JsonNode node) {

@@ -1,12 +1,15 @@
 package org.nakhoda.api.apiextensions;
 
 import java.util.List;
+import java.util.stream.Collectors;
 import org.nakhoda.api.catalogue.Column;
 import org.nakhoda.api.catalogue.ColumnFactories;
 import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.schema.BuiltinSchemas;
+import tools.jackson.databind.node.BooleanNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The declaration of a kind by a cluster's user. */
 public final class CustomResourceDefinitionKind {
@@ -28,8 +31,36 @@ public final class CustomResourceDefinitionKind {
                 .schema(BuiltinSchemas.of(
                         "io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinition"))
                 .strategy(new CustomResourceDefinitionStrategy())
-                .columns(ColumnFactories.NAME, createdAt())
+                .columns(
+                        ColumnFactories.NAME,
+                        ColumnFactories.text(
+                                "Scope", "Cluster or Namespaced", o -> JsonTreeAccessors.text(o, "spec", "scope")),
+                        ColumnFactories.text("Versions", "The served versions", CustomResourceDefinitionKind::versions),
+                        createdAt(),
+                        ColumnFactories.wide("Group", "The API group", o -> JsonTreeAccessors.text(o, "spec", "group")),
+                        ColumnFactories.wide(
+                                "Kind",
+                                "The kind of the objects",
+                                o -> JsonTreeAccessors.text(o.path("spec"), "names", "kind")),
+                        ColumnFactories.wide(
+                                "ShortNames",
+                                "Short names for kubectl",
+                                o -> ColumnFactories.joined(o.at("/spec/names/shortNames"))),
+                        new Column(
+                                "Established",
+                                "boolean",
+                                "",
+                                "Whether the resource is served",
+                                1,
+                                (object, now) -> BooleanNode.valueOf(CrdConditions.isTrue(object, "Established"))))
                 .build();
+    }
+
+    private static String versions(ObjectNode definition) {
+        return served(definition).stream()
+                .map(name -> name.equals(stored(definition)) ? name + "(storage)" : name)
+                .sorted()
+                .collect(Collectors.joining(","));
     }
 
     private static Column createdAt() {

@@ -10,6 +10,7 @@ import org.nakhoda.api.catalogue.Scope;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.NameValidation;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -55,11 +56,25 @@ final class CustomResourceStrategy extends ObjectStrategy {
             }
             JsonNode additional = schema.path("additionalProperties");
             if (additional.isObject()) {
-                object.properties().forEach(entry -> fillIn(additional, entry.getValue()));
+                for (Map.Entry<String, JsonNode> entry : object.properties()) {
+                    entry.setValue(completed(additional, entry.getValue()));
+                }
             }
-        } else if (value.isArray()) {
-            value.forEach(item -> fillIn(schema.path("items"), item));
+        } else if (value instanceof ArrayNode array) {
+            for (int i = 0; i < array.size(); i++) {
+                array.set(i, completed(schema.path("items"), array.get(i)));
+            }
         }
+    }
+
+    /** An element of a list or map, or its default in place of a null that is not allowed. */
+    private static JsonNode completed(JsonNode schema, JsonNode element) {
+        boolean defaulted = element.isNull()
+                && schema.has("default")
+                && !schema.path("nullable").asBoolean(false);
+        JsonNode value = defaulted ? schema.get("default").deepCopy() : element;
+        fillIn(schema, value);
+        return value;
     }
 
     /** Rules count on the shape of what they judge, so that they are silent about an object that is wrong already. */

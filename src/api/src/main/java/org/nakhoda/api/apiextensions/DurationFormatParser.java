@@ -6,6 +6,7 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** Durations as schemas know them: as Go writes them ({@code 1h30m}, {@code -1.5s}), or in words ({@code 3 days}). */
 public final class DurationFormatParser {
@@ -41,18 +42,26 @@ public final class DurationFormatParser {
         if (text.length() > LONGEST) {
             throw new IllegalArgumentException("a string of " + text.length() + " characters is not a duration");
         }
-        boolean signed = text.startsWith("-") || text.startsWith("+");
-        String rest = signed ? text.substring(1) : text;
+        BigDecimal nanos = inGoSyntax(text);
+        return bounded(nanos == null ? inWords(text) : nanos)
+                .orElseThrow(() -> new IllegalArgumentException("\"" + text + "\" is not a duration"));
+    }
+
+    /** Only what Go's {@code time.ParseDuration} accepts. */
+    public static Optional<Duration> parseGo(String text) {
+        return text.length() > LONGEST ? Optional.empty() : bounded(inGoSyntax(text));
+    }
+
+    private static BigDecimal inGoSyntax(String text) {
+        String rest = text.startsWith("-") || text.startsWith("+") ? text.substring(1) : text;
         BigDecimal nanos = rest.equals("0") ? BigDecimal.ZERO : sum(PART.matcher(rest), rest.length());
-        if (nanos == null) {
-            nanos = inWords(text);
-        } else if (text.startsWith("-")) {
-            nanos = nanos.negate();
-        }
-        if (nanos == null || nanos.abs().compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) > 0) {
-            throw new IllegalArgumentException("\"" + text + "\" is not a duration");
-        }
-        return Duration.ofNanos(nanos.longValue());
+        return nanos != null && text.startsWith("-") ? nanos.negate() : nanos;
+    }
+
+    private static Optional<Duration> bounded(BigDecimal nanos) {
+        return nanos == null || nanos.abs().compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) > 0
+                ? Optional.empty()
+                : Optional.of(Duration.ofNanos(nanos.longValue()));
     }
 
     private static BigDecimal sum(Matcher part, int length) {

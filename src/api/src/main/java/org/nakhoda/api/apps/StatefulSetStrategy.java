@@ -17,14 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** What is special about stateful sets. */
 final class StatefulSetStrategy extends WorkloadStrategy {
-    private static final List<String> MUTABLE = List.of(
-            "replicas",
-            "ordinals",
-            "template",
-            "updateStrategy",
-            "revisionHistoryLimit",
-            "persistentVolumeClaimRetentionPolicy",
-            "minReadySeconds");
+    private static final List<String> IMMUTABLE = List.of("volumeClaimTemplates", "serviceName", "podManagementPolicy");
 
     /** The set's name is part of its pods' host names. */
     StatefulSetStrategy() {
@@ -42,6 +35,7 @@ final class StatefulSetStrategy extends WorkloadStrategy {
         }
         if (strategy.path("rollingUpdate") instanceof ObjectNode rolling) {
             JsonTreeAccessors.defaultNumber(rolling, "partition", 0);
+            JsonTreeAccessors.defaultNumber(rolling, "maxUnavailable", 1);
         }
         ObjectNode retention = JsonTreeAccessors.child(spec, "persistentVolumeClaimRetentionPolicy");
         JsonTreeAccessors.defaultText(retention, "whenDeleted", "Retain");
@@ -83,7 +77,7 @@ final class StatefulSetStrategy extends WorkloadStrategy {
                     "only allowed for updateStrategy 'RollingUpdate'");
         }
         String service = JsonTreeAccessors.text(spec, "serviceName");
-        String fault = service.isEmpty() ? null : NameValidation.dns1035Label(service);
+        String fault = service.isEmpty() ? null : NameValidation.label(service);
         if (fault != null) {
             errors.invalid(SPEC.child("serviceName"), service, fault);
         }
@@ -145,26 +139,12 @@ final class StatefulSetStrategy extends WorkloadStrategy {
     @Override
     public void validateUpdate(ObjectNode set, ObjectNode old, FieldErrors errors) {
         super.validateUpdate(set, old, errors);
-        if (set.path("spec") instanceof ObjectNode spec && old.path("spec") instanceof ObjectNode before) {
-            ObjectNode rest = spec.objectNode();
-            spec.properties().forEach(e -> rest.set(e.getKey(), e.getValue()));
-            MUTABLE.forEach(field -> JsonTreeAccessors.carry(before, rest, field));
-            ObjectNode was = before.deepCopy();
-            specDefaults(was);
-            if (!ValueValidation.same(rest, was)) {
-                String last = MUTABLE.get(MUTABLE.size() - 1);
-                errors.forbidden(
-                        SPEC,
-                        "updates to statefulset spec for fields other than '"
-                                + String.join("', '", MUTABLE.subList(0, MUTABLE.size() - 1)) + "' and '" + last
-                                + "' are forbidden");
-            }
+        if (old.path("spec") instanceof ObjectNode before) {
+            ObjectNode defaulted = before.deepCopy();
+            specDefaults(defaulted);
+            IMMUTABLE.forEach(field -> ValueValidation.immutable(set.path("spec"), defaulted, field, SPEC, errors));
         }
     }
-
-    /** The selector is one of the many fields that stay. */
-    @Override
-    void selectorStays(JsonNode spec, JsonNode before, FieldErrors errors) {}
 
     @Override
     List<String> specWarnings(ObjectNode set) {

@@ -107,12 +107,7 @@ abstract class WorkloadStrategy extends ObjectStrategy {
     @Override
     public void validateUpdate(ObjectNode workload, ObjectNode old, FieldErrors errors) {
         super.validateUpdate(workload, old, errors);
-        selectorStays(workload.path("spec"), old.path("spec"), errors);
-    }
-
-    /** A workload never leaves its pods. */
-    void selectorStays(JsonNode spec, JsonNode before, FieldErrors errors) {
-        ValueValidation.immutable(spec, before, "selector", SPEC, errors);
+        ValueValidation.immutable(workload.path("spec"), old.path("spec"), "selector", SPEC, errors);
     }
 
     /** Whether a selector that is missing or faulty is a fault of its own, beside that it does not match the template. */

@@ -18,7 +18,7 @@ final class HorizontalPodAutoscalerStrategy extends ObjectStrategy {
     private static final int CPU_SHARE = 80;
 
     HorizontalPodAutoscalerStrategy() {
-        super(Shape.STATUS);
+        super(Shape.SPEC_AND_STATUS);
     }
 
     @Override
@@ -63,8 +63,8 @@ final class HorizontalPodAutoscalerStrategy extends ObjectStrategy {
         JsonNode spec = autoscaler.path("spec");
         long least = JsonTreeAccessors.number(spec, "minReplicas", 1);
         long most = JsonTreeAccessors.number(spec, "maxReplicas", 0);
-        if (least < 1) {
-            errors.invalid(SPEC.child("minReplicas"), spec.path("minReplicas"), "must be greater than or equal to 1");
+        if (least < 0) {
+            errors.invalid(SPEC.child("minReplicas"), spec.path("minReplicas"), "must be greater than or equal to 0");
         }
         if (most == 0) {
             errors.required(SPEC.child("maxReplicas"), "must be set and greater than 0");

@@ -30,6 +30,8 @@ import org.nakhoda.api.catalogue.Catalogue;
 import org.nakhoda.api.catalogue.ResourceExposure;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.certificates.CertificateSigningRequestKind;
+import org.nakhoda.api.certificates.ClusterTrustBundleKind;
+import org.nakhoda.api.certificates.PodCertificateRequestKind;
 import org.nakhoda.api.coordination.LeaseKind;
 import org.nakhoda.api.core.BindingKind;
 import org.nakhoda.api.core.ComponentStatusKind;
@@ -70,6 +72,7 @@ import org.nakhoda.api.rbac.ClusterRoleKind;
 import org.nakhoda.api.rbac.RoleBindingKind;
 import org.nakhoda.api.rbac.RoleKind;
 import org.nakhoda.api.resource.DeviceClassKind;
+import org.nakhoda.api.resource.DeviceTaintRuleKind;
 import org.nakhoda.api.resource.ResourceClaimKind;
 import org.nakhoda.api.resource.ResourceClaimTemplateKind;
 import org.nakhoda.api.resource.ResourceSliceKind;
@@ -84,6 +87,7 @@ import org.nakhoda.api.storage.CsiStorageCapacityKind;
 import org.nakhoda.api.storage.StorageClassKind;
 import org.nakhoda.api.storage.VolumeAttachmentKind;
 import org.nakhoda.api.storage.VolumeAttributesClassKind;
+import org.nakhoda.api.storagemigration.StorageVersionMigrationKind;
 
 /** The kinds that every cluster has. To add one, write its declaration and name it here. */
 public final class BuiltinCatalogue implements Catalogue {
@@ -165,6 +169,8 @@ public final class BuiltinCatalogue implements Catalogue {
                 CronJobKind.declare(),
                 JobKind.declare(),
                 CertificateSigningRequestKind.declare(),
+                ClusterTrustBundleKind.declare(),
+                PodCertificateRequestKind.declare(),
                 IngressClassKind.declare(),
                 IngressKind.declare(),
                 IpAddressKind.declare(),
@@ -195,9 +201,11 @@ public final class BuiltinCatalogue implements Catalogue {
                 FlowSchemaKind.declare(),
                 PriorityLevelConfigurationKind.declare(),
                 DeviceClassKind.declare(),
+                DeviceTaintRuleKind.declare(),
                 ResourceClaimKind.declare(),
                 ResourceClaimTemplateKind.declare(),
                 ResourceSliceKind.declare(),
+                StorageVersionMigrationKind.declare(),
                 RevocationKind.declare(),
                 IssuedCertificateKind.declare(),
                 MasterKind.declare(),
@@ -205,8 +213,10 @@ public final class BuiltinCatalogue implements Catalogue {
                 NetworkPodKind.declare(),
                 PodSchedulingKind.declare(),
                 WhatIfKind.declare(),
-                MetricsKinds.declareNode(),
-                MetricsKinds.declarePod());
+                MetricsKinds.declareNode("v1"),
+                MetricsKinds.declarePod("v1"),
+                MetricsKinds.declareNode("v1beta1"),
+                MetricsKinds.declarePod("v1beta1"));
     }
 
     @Override

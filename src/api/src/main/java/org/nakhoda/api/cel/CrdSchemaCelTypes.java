@@ -73,7 +73,7 @@ final class CrdSchemaCelTypes implements CelTypeProvider {
         for (Map.Entry<String, JsonNode> property : schema.path("properties").properties()) {
             CelType type = type(property.getValue(), name + "." + property.getKey(), false);
             if (type != null) {
-                IdentifierEscaping.escaped(property.getKey()).ifPresent(id -> fields.put(id, type));
+                IdentifierEscaping.identifiers(property.getKey()).forEach(id -> fields.put(id, type));
             }
         }
         if (resource) {

@@ -91,8 +91,8 @@ final class CrdSchemaCelValues {
             } else if (resource && name.equals("metadata")) {
                 fields.put(name, names(entry.getValue()));
             } else if (properties.has(name) || resource && (name.equals("kind") || name.equals("apiVersion"))) {
-                IdentifierEscaping.escaped(name)
-                        .ifPresent(id -> fields.put(id, of(properties.path(name), entry.getValue(), false)));
+                Object value = of(properties.path(name), entry.getValue(), false);
+                IdentifierEscaping.identifiers(name).forEach(id -> fields.put(id, value));
             }
         }
         return fields;

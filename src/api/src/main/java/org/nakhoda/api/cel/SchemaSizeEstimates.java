@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.nakhoda.api.catalogue.JsonTreeAccessors;
+import org.nakhoda.api.validation.NameValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
@@ -76,7 +77,7 @@ record SchemaSizeEstimates(
             String name = property.getKey();
             SchemaSizeEstimates sizes = of(property.getValue(), false);
             if (sizes != null) {
-                IdentifierEscaping.escaped(name).ifPresent(id -> fields.put(id, sizes));
+                IdentifierEscaping.identifiers(name).forEach(id -> fields.put(id, sizes));
                 if (required.contains(name) && !property.getValue().has("default")) {
                     serialized += name.length() + sizes.serialized + 4;
                 }
@@ -87,9 +88,28 @@ record SchemaSizeEstimates(
             fields.put("apiVersion", any);
             fields.put("kind", any);
             fields.put(
-                    "metadata", new SchemaSizeEstimates(0, 2, Map.of("name", any, "generateName", any), null, false));
+                    "metadata",
+                    new SchemaSizeEstimates(
+                            0,
+                            2,
+                            Map.of(
+                                    "name",
+                                    name(schema, "name", NameValidation.SUBDOMAIN_LENGTH),
+                                    "generateName",
+                                    name(schema, "generateName", NameValidation.SUBDOMAIN_LENGTH - 1)),
+                            null,
+                            false));
         }
         return new SchemaSizeEstimates(0, serialized, fields, null, false);
+    }
+
+    private static SchemaSizeEstimates name(JsonNode resource, String field, int maxLength) {
+        long bytes = 4L * maxLength;
+        return leaf(
+                Math.min(
+                        bytes,
+                        stated(resource.at("/properties/metadata/properties").path(field), "maxLength", 4, bytes)),
+                2);
     }
 
     private static SchemaSizeEstimates text(JsonNode schema) {

@@ -72,7 +72,7 @@ final class SchemaTypes {
     private StructType struct(String name, Map<String, Schema> properties, Map<String, CelType> further) {
         Map<String, Schema> fields = new LinkedHashMap<>();
         properties.forEach((field, schema) ->
-                IdentifierEscaping.escaped(field).ifPresent(identifier -> fields.put(identifier, schema)));
+                IdentifierEscaping.identifiers(field).forEach(identifier -> fields.put(identifier, schema)));
         ImmutableSet<String> names = ImmutableSet.<String>builder()
                 .addAll(fields.keySet())
                 .addAll(further.keySet())

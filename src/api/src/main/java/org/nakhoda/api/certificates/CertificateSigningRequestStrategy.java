@@ -13,6 +13,7 @@ import org.nakhoda.api.json.Json;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
 import org.nakhoda.api.validation.NameValidation;
+import org.nakhoda.api.validation.SignerNames;
 import org.nakhoda.api.validation.ValueValidation;
 import org.nakhoda.api.x509.CertificateRequest;
 import org.nakhoda.api.x509.Pem;
@@ -78,36 +79,18 @@ public final class CertificateSigningRequestStrategy extends ObjectStrategy {
                 }
             }
         }
-        signerName(spec, errors);
+        if (JsonTreeAccessors.text(spec, "signerName").equals(LEGACY_SIGNER)) {
+            errors.invalid(
+                    SPEC.child("signerName"),
+                    LEGACY_SIGNER,
+                    "the legacy signerName is not allowed via this API version");
+        }
+        SignerNames.validate(spec, SPEC, errors);
         if (JsonTreeAccessors.number(spec, "expirationSeconds", LEAST_SECONDS) < LEAST_SECONDS) {
             errors.invalid(
                     SPEC.child("expirationSeconds"),
                     spec.path("expirationSeconds"),
                     "may not specify a duration less than " + LEAST_SECONDS + " seconds (10 minutes)");
-        }
-    }
-
-    /** A fully qualified name: a domain of two labels at least, a slash, and a path. */
-    private static void signerName(JsonNode spec, FieldErrors errors) {
-        if (!ValueValidation.required(spec, "signerName", SPEC, errors)) {
-            return;
-        }
-        String name = JsonTreeAccessors.text(spec, "signerName");
-        int slash = name.indexOf('/');
-        String fault = null;
-        if (name.equals(LEGACY_SIGNER)) {
-            fault = "the legacy signerName is not allowed via this API version";
-        } else if (slash < 0) {
-            fault = "must be a fully qualified domain and path of the form 'example.com/signer-name'";
-        } else if (name.indexOf('/', slash + 1) >= 0 || NameValidation.subdomain(name.substring(slash + 1)) != null) {
-            fault = "path must be a lowercase RFC 1123 subdomain";
-        } else if (NameValidation.subdomain(name.substring(0, slash)) != null
-                || name.indexOf('.') > slash
-                || name.indexOf('.') < 0) {
-            fault = "should be a domain with at least two segments separated by dots";
-        }
-        if (fault != null) {
-            errors.invalid(SPEC.child("signerName"), name, fault);
         }
     }
 

@@ -108,17 +108,12 @@ final class NodeStrategy extends ObjectStrategy {
                 && !ranges.equals(node.path("spec").path("podCIDRs"))) {
             errors.forbidden(SPEC.child("podCIDRs"), "node updates may not change podCIDR except from \"\" to valid");
         }
-        setOnce(node, old, "providerID", "node updates may not change providerID except from \"\" to valid", errors);
+        if (!JsonTreeAccessors.text(old, "spec", "providerID").isEmpty()) {
+            ValueValidation.immutable(node.path("spec"), old.path("spec"), "providerID", SPEC, errors);
+        }
         if (!JsonTreeAccessors.text(node, "spec", "externalID")
                 .equals(JsonTreeAccessors.text(old, "spec", "externalID"))) {
             errors.forbidden(SPEC.child("externalID"), "may not be updated");
-        }
-    }
-
-    private static void setOnce(ObjectNode node, ObjectNode old, String field, String rule, FieldErrors errors) {
-        String was = JsonTreeAccessors.text(old, "spec", field);
-        if (!was.isEmpty() && !was.equals(JsonTreeAccessors.text(node, "spec", field))) {
-            errors.forbidden(SPEC.child(field), rule);
         }
     }
 

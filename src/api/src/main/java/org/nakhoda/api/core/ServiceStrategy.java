@@ -25,7 +25,7 @@ final class ServiceStrategy extends ObjectStrategy {
     private static final int CLIENT_IP_SECONDS = 10800;
 
     ServiceStrategy() {
-        super(Scope.NAMESPACED, Shape.STATUS, NameValidation::dns1035Label);
+        super(Scope.NAMESPACED, Shape.STATUS, NameValidation::label);
     }
 
     @Override

@@ -161,6 +161,8 @@ final class VolumeValidation {
                 }
                 localPath(source.path("path"), volume.child("path"), errors);
             }
+            case "clusterTrustBundle" -> CertificateProjectionValidation.trustBundle(source, path, errors);
+            case "podCertificate" -> CertificateProjectionValidation.podCertificate(source, path, errors);
             default -> {}
         }
     }
@@ -171,6 +173,9 @@ final class VolumeValidation {
             taken(JsonTreeAccessors.text(item, "path"), paths, path, errors);
         }
         taken(JsonTreeAccessors.text(source, "path"), paths, path, errors);
+        for (String field : CertificateProjectionValidation.CERTIFICATE_FILES) {
+            taken(JsonTreeAccessors.text(source, field), paths, path, errors);
+        }
     }
 
     private static void taken(String file, Set<String> paths, FieldPath path, FieldErrors errors) {

@@ -63,6 +63,9 @@ final class PriorityLevelConfigurationStrategy extends ObjectStrategy {
         });
         String type = JsonTreeAccessors.text(spec, "type");
         boolean limited = type.equals("Limited");
+        if (!limited && spec.has("limited")) {
+            errors.forbidden(SPEC.child("limited"), "may be set only if the type is Limited");
+        }
         if (type.isEmpty()) {
             errors.required(SPEC.child("type"), "must be Exempt or Limited");
             return;
@@ -74,9 +77,8 @@ final class PriorityLevelConfigurationStrategy extends ObjectStrategy {
         if (name.equals("exempt") == limited) {
             errors.invalid(SPEC.child("type"), type, "must be 'Exempt' if and only if `name` is 'exempt'");
         }
-        String other = limited ? "exempt" : "limited";
-        if (spec.has(other)) {
-            errors.forbidden(SPEC.child(other), "must be nil if the type is " + type);
+        if (limited && spec.has("exempt")) {
+            errors.forbidden(SPEC.child("exempt"), "may be set only if the type is Exempt");
         }
         String own = limited ? "limited" : "exempt";
         ValueValidation.notNegative(spec.path(own), "nominalConcurrencyShares", SPEC.child(own), errors);
@@ -95,12 +97,12 @@ final class PriorityLevelConfigurationStrategy extends ObjectStrategy {
         JsonNode response = limited.path("limitResponse");
         FieldPath at = path.child("limitResponse");
         JsonNode queuing = response.path("queuing");
-        switch (JsonTreeAccessors.text(response, "type")) {
-            case "Reject" -> {
-                if (queuing.isObject()) {
-                    errors.forbidden(at.child("queuing"), "must be nil if limited.limitResponse.type is not Limited");
-                }
-            }
+        String type = JsonTreeAccessors.text(response, "type");
+        if (queuing.isObject() && !type.equals("Queue")) {
+            errors.forbidden(at.child("queuing"), "may be set only if limited.limitResponse.type is Queue");
+        }
+        switch (type) {
+            case "Reject" -> {}
             case "Queue" -> {
                 if (queuing.isObject()) {
                     queuing(queuing, at.child("queuing"), errors);

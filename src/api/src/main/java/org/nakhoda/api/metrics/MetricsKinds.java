@@ -16,19 +16,19 @@ import tools.jackson.databind.node.ObjectNode;
 /** NodeMetrics and PodMetrics: asked, never stored. Kubernetes leaves them to an addition, metrics-server. */
 public final class MetricsKinds {
     public static final String GROUP = "metrics.k8s.io";
-    private static final String VERSION = "v1beta1";
-    private static final String SCHEMAS = "io.k8s.metrics.pkg.apis.metrics.v1beta1.";
+
+    private static final String SCHEMAS = "io.k8s.metrics.pkg.apis.metrics.";
     private static final Column WINDOW = ColumnFactories.text(
             "Window", "Window over which CPU usage was measured", o -> JsonTreeAccessors.text(o, "window"));
 
     private MetricsKinds() {}
 
-    public static ResourceType declareNode() {
-        return ResourceType.of(GROUP, VERSION, "NodeMetrics")
+    public static ResourceType declareNode(String version) {
+        return ResourceType.of(GROUP, version, "NodeMetrics")
                 .plural("nodes")
                 .clusterScoped()
                 .verbs("get", "list")
-                .schema(schema("NodeMetrics", "Resource usage of a node.", "usage", usage()))
+                .schema(schema(version + ".NodeMetrics", "Resource usage of a node.", "usage", usage()))
                 .strategy(new ObjectStrategy(Scope.CLUSTER, ObjectStrategy.Shape.PLAIN, NameValidation::subdomain))
                 .columns(
                         ColumnFactories.NAME,
@@ -39,15 +39,15 @@ public final class MetricsKinds {
                 .build();
     }
 
-    public static ResourceType declarePod() {
+    public static ResourceType declarePod(String version) {
         Schema container = HandWrittenSchema.object(
                 "Resource usage of a container.",
                 Map.of("name", HandWrittenSchema.text("The container's name."), "usage", usage()));
-        return ResourceType.of(GROUP, VERSION, "PodMetrics")
+        return ResourceType.of(GROUP, version, "PodMetrics")
                 .plural("pods")
                 .verbs("get", "list")
                 .schema(schema(
-                        "PodMetrics",
+                        version + ".PodMetrics",
                         "Resource usage of a pod's containers.",
                         "containers",
                         HandWrittenSchema.list("The running containers.", container)))

@@ -139,11 +139,11 @@ final class IngressStrategy extends ObjectStrategy {
             errors.invalid(path, "", "must name either a service or a resource");
         } else if (service.isObject()) {
             if (ValueValidation.required(service, "name", path.child("service"), errors)
-                    && NameValidation.dns1035Label(JsonTreeAccessors.text(service, "name")) != null) {
+                    && NameValidation.label(JsonTreeAccessors.text(service, "name")) != null) {
                 errors.invalid(
                         path.child("service", "name"),
                         service.path("name"),
-                        NameValidation.dns1035Label(JsonTreeAccessors.text(service, "name")));
+                        NameValidation.label(JsonTreeAccessors.text(service, "name")));
             }
             boolean named =
                     !JsonTreeAccessors.text(service.path("port"), "name").isEmpty();

@@ -18,9 +18,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The messages of the built-in kinds, packed at build time, read when the first protobuf body comes.
+ * The messages of the built-in kinds, which {@code src/api/generate} writes. They are read when the first protobuf body comes.
  *
- * <p>Packed, a message is its fields by number, each a name in JSON and a notation: {@code string}, {@code bytes},
+ * <p>A message is its fields by number, each a name in JSON and a notation: {@code string}, {@code bytes},
  * {@code bool}, {@code int32}, {@code int64}, {@code double}, a message with a JSON form of its own ({@code quantity},
  * {@code int-or-string}, {@code time}, {@code micro-time}, {@code json}, {@code strings}, {@code schema-or-bool} and its like), or
  * {@code #name} for any other message. Before it, {@code []} says a list, <code>{}</code> a map from strings, {@code +}
@@ -168,8 +168,7 @@ final class MessageDescriptors {
         private static ObjectNode read() {
             try (InputStream in = MessageDescriptors.class.getResourceAsStream("messages.json")) {
                 if (in == null) {
-                    throw new IllegalStateException(
-                            "messages.json is not packed: build src/api with Maven, which runs PackMessages");
+                    throw new IllegalStateException("messages.json is missing: build src/api with Maven");
                 }
                 return (ObjectNode) Json.parse(in.readAllBytes());
             } catch (IOException e) {

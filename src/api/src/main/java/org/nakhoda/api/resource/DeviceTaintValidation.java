@@ -22,12 +22,15 @@ final class DeviceTaintValidation {
         }
         int index = 0;
         for (ObjectNode taint : JsonTreeAccessors.objects(taints)) {
-            FieldPath at = path.index(index++);
-            DeviceNames.key(JsonTreeAccessors.text(taint, "key"), at.child("key"), errors);
-            value(taint, at, errors);
-            if (ValueValidation.required(taint, "effect", at, errors)) {
-                ValueValidation.oneOf(taint, "effect", EFFECTS, at, errors);
-            }
+            taint(taint, path.index(index++), errors);
+        }
+    }
+
+    static void taint(JsonNode taint, FieldPath path, FieldErrors errors) {
+        DeviceNames.key(JsonTreeAccessors.text(taint, "key"), path.child("key"), errors);
+        value(taint, path, errors);
+        if (ValueValidation.required(taint, "effect", path, errors)) {
+            ValueValidation.oneOf(taint, "effect", EFFECTS, path, errors);
         }
     }
 

@@ -17,6 +17,7 @@ public final class ResourceSliceKind {
                 .schema(BuiltinSchemas.of("io.k8s.api.resource.v1.ResourceSlice"))
                 .strategy(new ResourceSliceStrategy())
                 .selectable("spec.nodeName", o -> JsonTreeAccessors.text(o, "spec", "nodeName"))
+                .selectable("spec.pool.name", o -> JsonTreeAccessors.text(o.path("spec"), "pool", "name"))
                 .selectable("spec.driver", o -> JsonTreeAccessors.text(o, "spec", "driver"))
                 .columns(
                         ColumnFactories.NAME,

@@ -12,13 +12,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The schemas of the built-in kinds, packed at build time. Structure is read at first use (some 70 KB), descriptions
- * only when one is asked for, and a definition's fields only when they are looked at.
- *
- * <p>The packed notation of a field's type: {@code string}, {@code boolean}, {@code int32}, {@code int64},
- * {@code double}, {@code date-time}, {@code micro-time}, {@code byte}, {@code quantity}, {@code int-or-string}, {@code any};
- * {@code #name} is another definition, {@code []t} a list, <code>{}t</code> a map. A leading {@code !} marks a required
- * field, {@code ?} one that is the same as absent when it is zero or empty, {@code +} one that is there though nobody set it.
+ * The schemas of the built-in kinds, which {@code src/api/generate} writes in {@link FieldNotation}. The structure is read at first use,
+ * descriptions only when one is asked for, and a definition's fields only when they are looked at.
  */
 public final class BuiltinSchemas {
     public static final String META = "io.k8s.apimachinery.pkg.apis.meta.v1.";
@@ -32,9 +27,7 @@ public final class BuiltinSchemas {
      * @throws IllegalArgumentException if there is no such definition
      */
     public static Schema of(String name) {
-        return find(name)
-                .orElseThrow(() -> new IllegalArgumentException(
-                        "no packed definition " + name + "; add its root to DefinitionNames and build again"));
+        return find(name).orElseThrow(() -> new IllegalArgumentException("no built-in schema " + name));
     }
 
     public static Optional<Schema> find(String name) {
@@ -61,8 +54,7 @@ public final class BuiltinSchemas {
     private static ObjectNode read(String resource) {
         try (InputStream in = BuiltinSchemas.class.getResourceAsStream(resource)) {
             if (in == null) {
-                throw new IllegalStateException(
-                        resource + " is not packed: build src/api with Maven, which runs PackSchemas after compiling");
+                throw new IllegalStateException(resource + " is missing: build src/api with Maven");
             }
             return (ObjectNode) Json.parse(in.readAllBytes());
         } catch (IOException e) {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
  * A field of a definition, or the element of a field's list or map. What the field refers to is looked up when it is
@@ -17,61 +18,49 @@ final class FieldSchema implements Schema {
     private final String reference;
     private final Schema items;
     private final Schema values;
-    private final ListMergeStrategies.ListStrategy merge;
+    private final FieldNotation notation;
+    private final String listType;
+    private final boolean dropped;
+    private final List<String> listMapKeys;
     private final String mapType;
     private final JsonNode defaultValue;
-    private final boolean omitsZero;
+
     private volatile Schema target;
 
-    private FieldSchema(
-            String owner,
-            String field,
-            Type type,
-            String format,
-            String reference,
-            Schema items,
-            Schema values,
-            boolean omitsZero) {
+    FieldSchema(String owner, String field, FieldNotation notation) {
+        String text = notation.type();
         this.owner = owner;
         this.field = field;
-        this.type = type;
-        this.format = format;
-        this.reference = reference;
-        this.items = items;
-        this.values = values;
-        this.merge = field.isEmpty() ? ListMergeStrategies.NONE : ListMergeStrategies.of(owner, field);
-        this.mapType = type == Type.ANY || AtomicStructures.isAtomic(owner, field)
-                ? "atomic"
-                : AtomicStructures.isGranular(owner, field) ? "granular" : null;
-        this.defaultValue = AtomicStructures.defaultOf(owner, field);
-        this.omitsZero = omitsZero;
+        this.notation = notation;
+        this.dropped = AlphaFields.isDropped(owner, field);
+        this.type = typeOf(text);
+        this.format = type == Type.OBJECT
+                        || type == Type.ARRAY
+                        || type == Type.BOOLEAN
+                        || type == Type.ANY
+                        || text.equals("string")
+                ? null
+                : text;
+        this.reference = text.startsWith("#") ? text.substring(1) : null;
+        this.items = text.startsWith("[]") ? new FieldSchema(owner, "", notation.element()) : null;
+        this.values = text.startsWith("{}") ? new FieldSchema(owner, "", notation.element()) : null;
+        this.listType = notation.attributes().get("list-type");
+        this.listMapKeys = notation.listAttribute("list-map-keys");
+        this.mapType = type == Type.ANY ? "atomic" : notation.attributes().get("map-type");
+        String declaredDefault = notation.attributes().get("default");
+        this.defaultValue = declaredDefault == null ? null : JsonNodeFactory.instance.stringNode(declaredDefault);
     }
 
-    static FieldSchema of(String owner, String field, String notation, boolean omitsZero) {
-        if (notation.startsWith("[]")) {
-            Schema items = of(owner, "", notation.substring(2), false);
-            return new FieldSchema(owner, field, Type.ARRAY, null, null, items, null, omitsZero);
-        }
-        if (notation.startsWith("{}")) {
-            Schema values = of(owner, "", notation.substring(2), false);
-            return new FieldSchema(owner, field, Type.OBJECT, null, null, null, values, omitsZero);
-        }
-        if (notation.startsWith("#")) {
-            return new FieldSchema(owner, field, Type.OBJECT, null, notation.substring(1), null, null, omitsZero);
-        }
-        Type type =
-                switch (notation) {
-                    case "string", "date-time", "micro-time", "byte", "quantity" -> Type.STRING;
-                    case "boolean" -> Type.BOOLEAN;
-                    case "int32", "int64" -> Type.INTEGER;
-                    case "double" -> Type.NUMBER;
-                    case "int-or-string" -> Type.INT_OR_STRING;
-                    case "any" -> Type.ANY;
-                    default ->
-                        throw new IllegalStateException(owner + "." + field + " has an unknown notation " + notation);
-                };
-        boolean plain = type == Type.BOOLEAN || type == Type.ANY || notation.equals("string");
-        return new FieldSchema(owner, field, type, plain ? null : notation, null, null, null, omitsZero);
+    private static Type typeOf(String notation) {
+        return switch (notation) {
+            case "string", "date-time", "micro-time", "byte", "quantity" -> Type.STRING;
+            case "boolean" -> Type.BOOLEAN;
+            case "int32", "int64" -> Type.INTEGER;
+            case "double" -> Type.NUMBER;
+            case "int-or-string" -> Type.INT_OR_STRING;
+            case "any" -> Type.ANY;
+            default -> notation.startsWith("[]") ? Type.ARRAY : Type.OBJECT;
+        };
     }
 
     private Schema target() {
@@ -131,12 +120,12 @@ final class FieldSchema implements Schema {
 
     @Override
     public String listType() {
-        return merge.listType();
+        return listType;
     }
 
     @Override
     public List<String> listMapKeys() {
-        return merge.listMapKeys();
+        return listMapKeys;
     }
 
     @Override
@@ -151,17 +140,27 @@ final class FieldSchema implements Schema {
 
     @Override
     public boolean omitsZero() {
-        return omitsZero;
+        return notation.omitsZero();
+    }
+
+    @Override
+    public boolean isDropped() {
+        return dropped;
+    }
+
+    @Override
+    public List<String> enumValues() {
+        return notation.listAttribute("enum");
     }
 
     @Override
     public String patchStrategy() {
-        return merge.patchStrategy();
+        return notation.attributes().get("patch-strategy");
     }
 
     @Override
     public String patchMergeKey() {
-        return merge.patchMergeKey();
+        return notation.attributes().get("patch-merge-key");
     }
 
     @Override

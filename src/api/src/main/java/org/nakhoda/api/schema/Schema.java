@@ -69,6 +69,11 @@ public interface Schema {
         return null;
     }
 
+    /** The values that a built-in field, or its elements, may have; empty if Kubernetes publishes none. */
+    default List<String> enumValues() {
+        return List.of();
+    }
+
     /** Strategic merge patch: {@code merge}, {@code replace}, {@code retainKeys}, comma-separated as Kubernetes writes it; null if none. */
     String patchStrategy();
 
@@ -82,6 +87,11 @@ public interface Schema {
 
     /** Whether a zero, an empty string, list or map in this field is the same as none, so that it is not kept. */
     default boolean omitsZero() {
+        return false;
+    }
+
+    /** Whether the field is known but never stored, because its feature is disabled. */
+    default boolean isDropped() {
         return false;
     }
 

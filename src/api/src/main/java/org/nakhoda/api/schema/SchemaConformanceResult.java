@@ -92,6 +92,9 @@ public record SchemaConformanceResult(List<String> unknownFields, List<Fault> fa
                     if (!of.nullable()) {
                         entries.remove();
                     }
+                } else if (of.isDropped()) {
+                    value(of, entry.getValue(), path, field);
+                    entries.remove();
                 } else if (omitZeros && of.omitsZero() && isZero(of, entry.getValue())) {
                     entries.remove();
                 } else if (of.judgedWhenRead() && CanonicalStringFormat.of(of.format()) != null) {
@@ -159,6 +162,9 @@ public record SchemaConformanceResult(List<String> unknownFields, List<Fault> fa
         }
 
         private void map(Schema values, ObjectNode map, FieldPath path) {
+            if (!values.judgedWhenRead() && !values.nullable() && values.defaultValue() == null) {
+                map.properties().removeIf(entry -> entry.getValue().isNull());
+            }
             for (Map.Entry<String, JsonNode> entry : map.properties()) {
                 if (entry.getValue().isNull()) {
                     if (values.judgedWhenRead()) {

@@ -11,13 +11,18 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** A named, shared object schema. Its fields are made when they are first looked at, which also ends recursion. */
 final class SchemaDefinition implements Schema {
+    /** The key under which a definition has its own {@code x-kubernetes-map-type}. */
+    private static final String MAP_TYPE = "";
+
     private final String name;
     private final ObjectNode packed;
+    private final String mapType;
     private volatile Fields fields;
 
     SchemaDefinition(String name, ObjectNode packed) {
         this.name = name;
         this.packed = packed;
+        this.mapType = packed.path(MAP_TYPE).asString(null);
     }
 
     private Fields fields() {
@@ -86,7 +91,7 @@ final class SchemaDefinition implements Schema {
 
     @Override
     public String mapType() {
-        return AtomicStructures.isAtomic(name) ? "atomic" : null;
+        return mapType;
     }
 
     @Override
@@ -110,19 +115,16 @@ final class SchemaDefinition implements Schema {
             Set<String> required = new LinkedHashSet<>();
             Map<String, Schema> always = new LinkedHashMap<>();
             for (Map.Entry<String, JsonNode> entry : packed.properties()) {
-                String notation = entry.getValue().asString();
-                if (notation.startsWith("!")) {
-                    required.add(entry.getKey());
-                    notation = notation.substring(1);
+                if (entry.getKey().equals(MAP_TYPE)) {
+                    continue;
                 }
-                boolean omitsZero = notation.startsWith("?");
-                boolean there = notation.startsWith("+");
-                if (omitsZero || there) {
-                    notation = notation.substring(1);
-                }
-                Schema field = FieldSchema.of(name, entry.getKey(), notation, omitsZero);
+                FieldNotation notation = FieldNotation.parse(entry.getValue().asString());
+                Schema field = new FieldSchema(name, entry.getKey(), notation);
                 properties.put(entry.getKey(), field);
-                if (there) {
+                if (notation.required()) {
+                    required.add(entry.getKey());
+                }
+                if (notation.always() && !field.isDropped()) {
                     always.put(entry.getKey(), field);
                 }
             }

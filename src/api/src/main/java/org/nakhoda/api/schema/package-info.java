@@ -1,5 +1,5 @@
 /**
- * The shape of kinds: types, required fields, descriptions, list types and merge keys. Built-in schemas are read at
- * build time from the official Java client's models and packed as resources.
+ * The shape of kinds: types, required fields, descriptions, list types and merge keys. {@code src/api/generate} writes the built-in
+ * schemas from Kubernetes' Go types.
  */
 package org.nakhoda.api.schema;

@@ -53,6 +53,7 @@ final class CsiDriverStrategy extends ObjectStrategy {
         JsonTreeAccessors.defaultFlag(spec, "storageCapacity", false);
         JsonTreeAccessors.defaultFlag(spec, "requiresRepublish", false);
         JsonTreeAccessors.defaultFlag(spec, "seLinuxMount", false);
+        JsonTreeAccessors.defaultFlag(spec, "preventPodSchedulingIfMissing", false);
         JsonTreeAccessors.defaultChoice(spec, "fsGroupPolicy", "ReadWriteOnceWithFSType");
         if (JsonTreeAccessors.isEmpty(spec.path("volumeLifecycleModes"))) {
             JsonTreeAccessors.list(spec, "volumeLifecycleModes").add("Persistent");

@@ -1,6 +1,7 @@
 package org.nakhoda.api.storage;
 
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ObjectStrategy;
@@ -18,7 +19,17 @@ final class CsiNodeStrategy extends ObjectStrategy {
     private static final int MOST_ID_BYTES = 256;
 
     CsiNodeStrategy() {
-        super(Scope.CLUSTER, Shape.PLAIN, NameValidation::subdomain);
+        super(Scope.CLUSTER, Shape.STATUS, NameValidation::subdomain);
+    }
+
+    @Override
+    protected ObjectNode firstStatus() {
+        return null;
+    }
+
+    @Override
+    public List<String> keptByStatusUpdates() {
+        return DESCRIPTION;
     }
 
     @Override

@@ -33,7 +33,8 @@ public final class MetadataValidation {
             "rbac.authorization.k8s.io",
             "resource.k8s.io",
             "scheduling.k8s.io",
-            "storage.k8s.io");
+            "storage.k8s.io",
+            "storagemigration.k8s.io");
 
     private static final Set<String> STANDARD_FINALIZERS = Set.of("kubernetes", "orphan", "foregroundDeletion");
 

@@ -43,7 +43,7 @@ public final class NameValidation {
         return isLabel(name, 0, name.length()) ? null : LABEL_RULE;
     }
 
-    /** Names of Services. */
+    /** A label that starts with a letter, as in API versions and resource names. */
     public static String dns1035Label(String name) {
         if (name.length() > LABEL_LENGTH) {
             return "must be no more than " + LABEL_LENGTH + " characters";

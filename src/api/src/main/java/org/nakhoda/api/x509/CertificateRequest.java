@@ -54,7 +54,12 @@ public record CertificateRequest(Subject subject, PublicKey publicKey, Alternati
             // an external signer might pick another block than the one that was checked
             throw new CertificateParsingException("must contain only one PEM block");
         }
-        List<Der> request = Der.sequence(blocks.get(0).der()).fields(3, 3);
+        return parse(blocks.get(0).der());
+    }
+
+    /** @throws CertificateParsingException with a message for the sender */
+    public static CertificateRequest parse(byte[] der) throws CertificateParsingException {
+        List<Der> request = Der.sequence(der).fields(3, 3);
         List<Der> info = request.get(0).fields(4, 4);
         info.get(0).expect(Der.INTEGER);
         Subject subject = Subject.parse(info.get(1));

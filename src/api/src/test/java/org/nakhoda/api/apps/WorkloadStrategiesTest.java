@@ -86,7 +86,10 @@ class WorkloadStrategiesTest {
         assertThat(sets.updateFaults(scaled, old)).isEmpty();
         ObjectNode moved = old.deepCopy();
         moved.withObject("/spec").put("serviceName", "b");
-        assertThat(sets.updateFaults(moved, old)).singleElement().asString().startsWith("spec: Forbidden");
+        assertThat(sets.updateFaults(moved, old))
+                .singleElement()
+                .asString()
+                .startsWith("spec.serviceName: Invalid value");
     }
 
     @Test

@@ -33,7 +33,7 @@ class ServiceStrategyTest {
 
     @Test
     void namesArePortsAreAndRangesAreChecked() {
-        assertThat(SERVICES.faults("{'metadata':{'name':'1web','namespace':'default'},'spec':{'ports':[{'port':0},"
+        assertThat(SERVICES.faults("{'metadata':{'name':'we.b','namespace':'default'},'spec':{'ports':[{'port':0},"
                         + "{'port':81,'name':'a','nodePort':30000}]}}"))
                 .extracting(fault -> fault.substring(0, fault.indexOf(": ")))
                 .containsExactlyInAnyOrder(
@@ -42,6 +42,12 @@ class ServiceStrategyTest {
                         "spec.ports[0].port",
                         "spec.ports[0].targetPort",
                         "spec.ports[1].nodePort");
+    }
+
+    @Test
+    void aNameMayStartWithADigit() {
+        assertThat(SERVICES.faults("{'metadata':{'name':'1web','namespace':'default'},'spec':{'ports':[{'port':80}]}}"))
+                .isEmpty();
     }
 
     @Test

@@ -15,6 +15,7 @@ import io.kubernetes.client.proto.V1;
 import java.io.ByteArrayOutputStream;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,11 +23,20 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.nakhoda.api.builtin.BuiltinCatalogue;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.json.Json;
+import org.nakhoda.api.schema.Schema;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The official Java client's classes say what a message is; no field may be unknown to them. */
 class ProtobufEncoderTest {
+    /** Those classes describe Kubernetes 1.36. {@code src/it/compare} checks the newer messages against kube-apiserver. */
+    private static final Set<String> KINDS_THAT_THE_OFFICIAL_CLASSES_LACK = Set.of(
+            "APIService", "ClusterTrustBundle", "DeviceTaintRule", "PodCertificateRequest", "StorageVersionMigration");
+
+    /** Besides alpha fields; as message and field number. */
+    private static final Set<String> NEW_FIELDS =
+            Set.of("CSINode 3", "NodeSystemInfo 12", "HorizontalPodAutoscalerCondition 6");
+
     /** Definitions of kinds are without end, and have a test of their own. */
     static Stream<ResourceType> kindsWithMessages() {
         return BuiltinCatalogue.instance().all().stream()
@@ -47,8 +57,11 @@ class ProtobufEncoderTest {
         // then
         assertThat(ProtobufDecoder.decode(encoded)).isEqualTo(object);
         Runtime.Unknown envelope = unwrapped(encoded);
-        if (!type.kind().equals("APIService")) { // which the official classes lack
-            known(DynamicMessage.parseFrom(descriptor(type.apiVersion(), type.kind()), envelope.getRaw()));
+        if (!KINDS_THAT_THE_OFFICIAL_CLASSES_LACK.contains(type.kind())) {
+            removeAlphaFields(type.schema(), object);
+            known(DynamicMessage.parseFrom(
+                    descriptor(type.apiVersion(), type.kind()),
+                    unwrapped(ProtobufEncoder.encode(object)).getRaw()));
         }
         assertThat(envelope.getTypeMeta().getApiVersion()).isEqualTo(type.apiVersion());
         assertThat(envelope.getTypeMeta().getKind()).isEqualTo(type.kind());
@@ -70,6 +83,8 @@ class ProtobufEncoderTest {
                         "nakhoda.org/v1 Master",
                         "nakhoda.org/v1 NetworkPod",
                         "nakhoda.org/v1 WhatIf",
+                        "metrics.k8s.io/v1 NodeMetrics",
+                        "metrics.k8s.io/v1 PodMetrics",
                         "metrics.k8s.io/v1beta1 NodeMetrics",
                         "metrics.k8s.io/v1beta1 PodMetrics");
         assertThat(ProtobufEncoder.knows("apps.example.org/v1", "Deployment")).isFalse();
@@ -299,15 +314,30 @@ class ProtobufEncoderTest {
     }
 
     private static void known(Message message) {
-        assertThat(message.getUnknownFields().asMap())
-                .as(message.getDescriptorForType().getFullName())
-                .isEmpty();
+        assertThat(message.getUnknownFields().asMap().keySet())
+                .map(number -> message.getDescriptorForType().getName() + " " + number)
+                .isSubsetOf(NEW_FIELDS);
         for (Object value : message.getAllFields().values()) {
             if (value instanceof Message inner) {
                 known(inner);
             } else if (value instanceof Collection<?> list) {
                 list.stream().filter(Message.class::isInstance).forEach(inner -> known((Message) inner));
             }
+        }
+    }
+
+    private static void removeAlphaFields(Schema schema, JsonNode value) {
+        if (schema.items() != null || schema.values() != null) {
+            value.forEach(
+                    element -> removeAlphaFields(schema.items() == null ? schema.values() : schema.items(), element));
+        } else if (value instanceof ObjectNode object) {
+            schema.properties().forEach((name, field) -> {
+                if (field.isDropped()) {
+                    object.remove(name);
+                } else {
+                    removeAlphaFields(field, object.path(name));
+                }
+            });
         }
     }
 

@@ -1,5 +1,7 @@
 package org.nakhoda.client.meta;
 
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -20,6 +22,14 @@ public record ConditionAccessor<C>(
     public static final String TRUE = "True";
     public static final String FALSE = "False";
     public static final String UNKNOWN = "Unknown";
+
+    /** For {@code metav1.Condition}, which newer kinds use. */
+    public static final ConditionAccessor<Condition> STANDARD = new ConditionAccessor<>(
+            Condition::getType,
+            Condition::getStatus,
+            Condition::getLastTransitionTime,
+            (condition, time) ->
+                    new ConditionBuilder(condition).withLastTransitionTime(time).build());
 
     public Optional<C> find(List<C> conditions, String wantedType) {
         return conditions.stream()

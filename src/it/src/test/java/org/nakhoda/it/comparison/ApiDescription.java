@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.nakhoda.api.json.Json;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** OpenAPI documents say the same in several ways: parameters of a path or of its operations, in place or by reference. */
@@ -12,8 +13,11 @@ final class ApiDescription {
 
     private ApiDescription() {}
 
-    /** Any other answer stays as it is. */
+    /** Also removes the subresource that only Nakhoda has from discovery, where it would shift all that follow. */
     static JsonNode comparable(JsonNode answer) {
+        if (answer.path("resources") instanceof ArrayNode resources) {
+            resources.removeIf(resource -> resource.path("name").asString("").equals("pods/scheduling"));
+        }
         if (!answer.has("swagger") || !(answer instanceof ObjectNode document)) {
             return answer;
         }

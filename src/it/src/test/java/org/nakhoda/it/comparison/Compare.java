@@ -45,6 +45,6 @@ public final class Compare {
                     .asString();
             accessRecording.write(Path.of(accessFile), version);
         }
-        System.exit(access.lines().isEmpty() ? 0 : 1);
+        System.exit(report.lines().isEmpty() && access.lines().isEmpty() ? 0 : 1);
     }
 }

@@ -62,3 +62,16 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata: {name: probe, namespace: '${team}'}
 roleRef: {kind: Role, name: probe}
+---
+apiVersion: certificates.k8s.io/v1
+kind: PodCertificateRequest
+metadata: {name: probe, namespace: '${team}'}
+spec:
+  signerName: example.test/probe
+  podName: elsewhere
+  podUID: p
+  serviceAccountName: default
+  serviceAccountUID: a
+  nodeName: elsewhere
+  nodeUID: e
+  stubPKCS10Request: MIHMMHMCAQAwETEPMA0GA1UEAwwGc2FtcGxlMFkwEwYHKoZIzj0CAQYIKoZIzj0DAQcDQgAERAuDGXn+CAJZMk4sohefcEB1ZTOElXYDHtsZiC6/q2aMNMAn3uTPHOEVg5O0LCI4m2Gtu/tggja5kJV4uL1xjaAAMAoGCCqGSM49BAMCA0kAMEYCIQDqhNFvrPOMYX6hhrnflqiLhMALDmYLt9KTri8VeLJ14gIhAMBPVISPJ1M8BsA5TWeKlIWkcAcvzh9zfxhwmnnm1NVX

@@ -13,6 +13,7 @@
   - '^RuntimeClass .*\|\| fault in overhead\.'
   - '^Event\(events.* \|\| fault in reportingController'
   - '^CSIDriver .*\|\| fault in spec\.attach'
+  - '^PodCertificateRequest .*\|\| fault in status\.conditions\.?\[\]\.type'
   - 'Policy(Binding)? .*\|\| fault in spec\.match(Constraints|Resources)\.resourceRules\.operations'
 - why: >-
     What the API server writes into a status here, another program of Kubernetes does, which does not run beside the one that is
@@ -98,6 +99,7 @@
 - why: More can be selected.
   where:
   - 'is not a known field selector'
+  - '^PodCertificateRequest .*field label not supported: metadata\.namespace'
 - why: Expressions, and what depends on other objects, are looked at when everything else is sound.
   where:
   - '^ResourceClaim .*adminAccess here nothing'
@@ -123,7 +125,6 @@
 - why: Fields that no program fills in any more, or not yet, are kept.
   where:
   - '^Node \| status \| status\.config '
-  - '^Pod \| status \| status\.nodeAllocatableResourceClaimStatuses '
 - why: What is wrong with the families of a service's addresses is told in another order.
   where:
   - '^Service .*\|\| fault in spec\.ipFamil'
@@ -136,6 +137,7 @@
   where:
   - 'expected base64-encoded bytes, found a list'
   - '^CertificateSigningRequest \| create \| spec\.request \| a list'
+  - '^PodCertificateRequest \| create \| spec\.stubPKCS10Request \| a list'
 - why: Nakhoda has resources, roles and flows of its own beside Kubernetes'.
   where:
   - '^\(start\) .*(nakhoda|\.version here v1, there nothing)'
@@ -166,6 +168,29 @@
 - why: An autoscaler's use of processors, as the older version tells it, is not told again in an annotation.
   where:
   - '^HorizontalPodAutoscaler\(autoscaling/v1\) \| status .*current-metrics'
+- why: Nakhoda also serves the resource metrics API, which Kubernetes leaves to metrics-server, and the subresource pods/scheduling.
+  where:
+  - '^\(start\) .*(metrics\.k8s\.io|io\.k8s\.metrics\.|pods/\{name\}/scheduling|groups\[\]\.versions\[\]\.version here v1beta1, there nothing)'
+- why: An apply to an existing object may leave out the name, as it could until Kubernetes 1.36.
+  where:
+  - '\| apply \| metadata(\.name)? .*there refused with 400: the name of the object .* was undeterminable'
+- why: The response to a binding or an eviction names the pod, as it did until Kubernetes 1.36.
+  where:
+  - '^Pod \| (binding|eviction) .*\|\| details\.(kind|name) here \S+, there nothing$'
+- why: A required field that is missing also breaks a second rule, and the two errors are listed in another order.
+  where:
+  - '^HorizontalPodAutoscaler.*\|\| fault in spec\.maxReplicas here FieldValueInvalid, there FieldValueRequired'
+  - '^RuntimeClass .*\|\| fault in handler here FieldValueInvalid, there FieldValueRequired'
+- why: A value that the server sets or drops has no manager.
+  where:
+  - '^DeviceTaintRule \|[^|]*\| spec\.taint\.timeAdded .*\|\| metadata\.managedFields'
+  - '^(PersistentVolumeClaim|CSINode) \| status \| status\.(healthStatus|storageHealth) .*\|\| metadata\.managedFields'
+- why: Kubernetes fills this column only in wide output, so it is a wide column here.
+  where:
+  - '^PodCertificateRequest .*\|\| columnDefinitions\[\]\.priority here 1, there 0'
+- why: A CSINode's status is always empty, and is left out because the official Java client for Kubernetes 1.36 rejects it.
+  where:
+  - '^CSINode .*\|\| \S*status here nothing, there \{\}$'
 # As callers without full rights: KIND | access | REQUEST | as CALLER || MORE ALLOWED or less allowed, here CODE, there CODE
 - why: >-
     The agent is also its node's service proxy, DNS server and NetworkPolicy enforcer, so a node may read what kube-proxy, CoreDNS

@@ -135,6 +135,9 @@ spec:
           items:
           - path: l
             fieldRef: {fieldPath: metadata.labels}
+      - clusterTrustBundle: {name: b, path: ca1}
+      - clusterTrustBundle: {signerName: e.com/s, labelSelector: {matchLabels: {a: b}}, optional: true, path: ca2}
+      - podCertificate: {signerName: e.com/s, keyType: ED25519, maxExpirationSeconds: 7200, keyPath: k, certificateChainPath: c, userAnnotations: {e.com/a: b}}
 ---
 apiVersion: apps/v1
 kind: Deployment
@@ -1241,3 +1244,59 @@ metadata:
 spec:
   token: none
   audiences: [a]
+---
+apiVersion: certificates.k8s.io/v1
+kind: ClusterTrustBundle
+metadata:
+  name: x
+  labels: {l: v}
+  annotations: {'n': v}
+spec:
+  trustBundle: |
+    -----BEGIN CERTIFICATE-----
+    MIIBdjCCAR2gAwIBAgIUA/yGAETUIsLu6P+aJ97Fn4LzOkEwCgYIKoZIzj0EAwIw
+    ETEPMA0GA1UEAwwGc2FtcGxlMB4XDTI2MTIyOTAxNDc0N1oXDTM2MTIyNjAxNDc0
+    N1owETEPMA0GA1UEAwwGc2FtcGxlMFkwEwYHKoZIzj0CAQYIKoZIzj0DAQcDQgAE
+    RAuDGXn+CAJZMk4sohefcEB1ZTOElXYDHtsZiC6/q2aMNMAn3uTPHOEVg5O0LCI4
+    m2Gtu/tggja5kJV4uL1xjaNTMFEwHQYDVR0OBBYEFENovFCL7gQWlbThCv8+XPeK
+    hOekMB8GA1UdIwQYMBaAFENovFCL7gQWlbThCv8+XPeKhOekMA8GA1UdEwEB/wQF
+    MAMBAf8wCgYIKoZIzj0EAwIDRwAwRAIgSvlI9mQ53h/0XrC8OUZ1knwDjII5pRYJ
+    LgVpHpgL/qACICEGkN5ooXIk0LEgB8o70a3m+LB0yPqB15PqLuvMGFXG
+    -----END CERTIFICATE-----
+---
+apiVersion: certificates.k8s.io/v1
+kind: PodCertificateRequest
+metadata:
+  name: x
+  labels: {l: v}
+  annotations: {'n': v}
+spec:
+  signerName: e.com/s
+  podName: p
+  podUID: u1
+  serviceAccountName: a
+  serviceAccountUID: u2
+  nodeName: n1
+  nodeUID: u3
+  maxExpirationSeconds: 7200
+  stubPKCS10Request: MIHMMHMCAQAwETEPMA0GA1UEAwwGc2FtcGxlMFkwEwYHKoZIzj0CAQYIKoZIzj0DAQcDQgAERAuDGXn+CAJZMk4sohefcEB1ZTOElXYDHtsZiC6/q2aMNMAn3uTPHOEVg5O0LCI4m2Gtu/tggja5kJV4uL1xjaAAMAoGCCqGSM49BAMCA0kAMEYCIQDqhNFvrPOMYX6hhrnflqiLhMALDmYLt9KTri8VeLJ14gIhAMBPVISPJ1M8BsA5TWeKlIWkcAcvzh9zfxhwmnnm1NVX
+  unverifiedUserAnnotations: {e.com/a: b}
+---
+apiVersion: resource.k8s.io/v1
+kind: DeviceTaintRule
+metadata:
+  name: x
+  labels: {l: v}
+  annotations: {'n': v}
+spec:
+  deviceSelector: {driver: e.com, pool: p, device: d}
+  taint: {key: e.com/k, value: v, effect: NoSchedule, timeAdded: '2026-01-01T00:00:00Z'}
+---
+apiVersion: storagemigration.k8s.io/v1
+kind: StorageVersionMigration
+metadata:
+  name: x
+  labels: {l: v}
+  annotations: {'n': v}
+spec:
+  resource: {group: apps, resource: deployments}

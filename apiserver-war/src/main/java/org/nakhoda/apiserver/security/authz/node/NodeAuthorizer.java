@@ -3,11 +3,14 @@ package org.nakhoda.apiserver.security.authz.node;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.nakhoda.api.certificates.PodCertificateRequestKind;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.selector.FieldSelector;
 import org.nakhoda.api.selector.InvalidSelectorException;
 import org.nakhoda.apiserver.security.authz.Authorizer;
+import org.nakhoda.apiserver.security.authz.Authorizer.Attributes;
+import org.nakhoda.apiserver.security.authz.Authorizer.Decision;
 import org.nakhoda.apiserver.security.authz.NodeIdentity;
 import org.nakhoda.apiserver.security.authz.RbacRule;
 import org.nakhoda.db.store.ClusterStore;
@@ -80,6 +83,8 @@ public final class NodeAuthorizer implements Authorizer, AutoCloseable {
                     case "csinodes" -> csiNode(node, asked);
                     default -> null;
                 };
+            case "certificates.k8s.io" ->
+                asked.about(PodCertificateRequestKind.RESOURCE) ? podCertificateRequest(node, asked) : null;
             case "coordination.k8s.io" -> asked.about(LEASES) ? lease(node, asked) : null;
             default -> null;
         };
@@ -176,6 +181,21 @@ public final class NodeAuthorizer implements Authorizer, AutoCloseable {
             default ->
                 no("only the following verbs are allowed for a ResourceSlice: get, watch, list, create, update,"
                         + " patch, delete, deletecollection");
+        };
+    }
+
+    private Decision podCertificateRequest(String node, Attributes asked) {
+        if (!asked.subresource().isEmpty()) {
+            return no("cannot access subresources of PodCertificateRequests");
+        }
+        return switch (asked.verb()) {
+            case "create" -> Decision.ALLOWED;
+            case "get" -> related(node, PodCertificateRequestKind.RESOURCE, asked);
+            case "list", "watch" ->
+                selects(asked, "spec.nodeName", node)
+                        ? Decision.ALLOWED
+                        : no("can only list/watch podcertificaterequests with nodeName field selector");
+            default -> no("can only create and read PodCertificateRequests");
         };
     }
 

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
+import org.nakhoda.api.certificates.PodCertificateRequestKind;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
@@ -17,8 +18,12 @@ import org.nakhoda.db.store.StoredObject;
  * then, and its resource is read anew.
  */
 final class NodeGraphPopulator implements AutoCloseable {
-    private static final List<GroupResource> WATCHED =
-            List.of(NodeGraph.PODS, NodeGraph.VOLUMES, NodeGraph.ATTACHMENTS, NodeGraph.SLICES);
+    private static final List<GroupResource> WATCHED = List.of(
+            NodeGraph.PODS,
+            NodeGraph.VOLUMES,
+            NodeGraph.ATTACHMENTS,
+            NodeGraph.SLICES,
+            PodCertificateRequestKind.RESOURCE);
     /** The only fields of a bound pod that can come to refer to something new. */
     private static final List<String> GROWING =
             List.of("ephemeralContainers", "resourceClaimStatuses", "extendedResourceClaimStatus");

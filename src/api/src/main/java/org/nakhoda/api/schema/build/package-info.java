@@ -1,5 +1,2 @@
-/**
- * Runs while this module is built, never in a cluster: reads the official Java client's models by reflection and packs
- * their shape and descriptions as the resources that {@link org.nakhoda.api.schema.BuiltinSchemas} serves.
- */
+/** Runs while this module is built, never in a cluster: packs the descriptions of the built-in kinds' fields. */
 package org.nakhoda.api.schema.build;

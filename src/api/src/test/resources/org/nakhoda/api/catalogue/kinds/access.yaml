@@ -49,3 +49,49 @@
     spec.signerName: {spec: {signerName: signer}}
     "spec.signerName ": {spec: {signerName: local/signer}}
     spec.expirationSeconds: {spec: {expirationSeconds: 599}}
+- kind: certificates.k8s.io/v1 ClusterTrustBundle
+  columns: Name, SignerName
+  valid:
+    metadata: {name: "example.com:s:a"}
+    spec:
+      signerName: example.com/s
+      trustBundle: |
+        -----BEGIN CERTIFICATE-----
+        MIIBdjCCAR2gAwIBAgIUA/yGAETUIsLu6P+aJ97Fn4LzOkEwCgYIKoZIzj0EAwIw
+        ETEPMA0GA1UEAwwGc2FtcGxlMB4XDTI2MTIyOTAxNDc0N1oXDTM2MTIyNjAxNDc0
+        N1owETEPMA0GA1UEAwwGc2FtcGxlMFkwEwYHKoZIzj0CAQYIKoZIzj0DAQcDQgAE
+        RAuDGXn+CAJZMk4sohefcEB1ZTOElXYDHtsZiC6/q2aMNMAn3uTPHOEVg5O0LCI4
+        m2Gtu/tggja5kJV4uL1xjaNTMFEwHQYDVR0OBBYEFENovFCL7gQWlbThCv8+XPeK
+        hOekMB8GA1UdIwQYMBaAFENovFCL7gQWlbThCv8+XPeKhOekMA8GA1UdEwEB/wQF
+        MAMBAf8wCgYIKoZIzj0EAwIDRwAwRAIgSvlI9mQ53h/0XrC8OUZ1knwDjII5pRYJ
+        LgVpHpgL/qACICEGkN5ooXIk0LEgB8o70a3m+LB0yPqB15PqLuvMGFXG
+        -----END CERTIFICATE-----
+  faults:
+    metadata.name: {metadata: {name: a}}
+    spec.signerName: {spec: {signerName: example/s}}
+    spec.trustBundle: {spec: {trustBundle: text}}
+  frozen:
+    - {patch: {spec: {signerName: example.com/t}}, field: spec.signerName}
+    - {patch: {spec: {trustBundle: text}}, field: spec.trustBundle}
+- kind: certificates.k8s.io/v1 PodCertificateRequest
+  columns: Name, PodName, ServiceAccountName, NodeName, SignerName, State, UnverifiedUserAnnotations*
+  valid:
+    metadata: {name: r, namespace: team}
+    spec:
+      signerName: example.com/s
+      podName: p
+      podUID: u1
+      serviceAccountName: a
+      serviceAccountUID: u2
+      nodeName: n1
+      nodeUID: u3
+      stubPKCS10Request: MIHMMHMCAQAwETEPMA0GA1UEAwwGc2FtcGxlMFkwEwYHKoZIzj0CAQYIKoZIzj0DAQcDQgAERAuDGXn+CAJZMk4sohefcEB1ZTOElXYDHtsZiC6/q2aMNMAn3uTPHOEVg5O0LCI4m2Gtu/tggja5kJV4uL1xjaAAMAoGCCqGSM49BAMCA0kAMEYCIQDqhNFvrPOMYX6hhrnflqiLhMALDmYLt9KTri8VeLJ14gIhAMBPVISPJ1M8BsA5TWeKlIWkcAcvzh9zfxhwmnnm1NVX
+  defaults: {spec: {maxExpirationSeconds: 86400}}
+  faults:
+    spec.podUID: {spec: {podUID: ""}}
+    spec.maxExpirationSeconds: {spec: {maxExpirationSeconds: 3599}}
+    "spec.maxExpirationSeconds ": {spec: {signerName: kubernetes.io/s, maxExpirationSeconds: 86401}}
+    spec.stubPKCS10Request: {spec: {stubPKCS10Request: AAAA}}
+    spec.unverifiedUserAnnotations: {spec: {unverifiedUserAnnotations: {plain: b}}}
+  frozen:
+    - {patch: {spec: {podName: q}}, field: spec}

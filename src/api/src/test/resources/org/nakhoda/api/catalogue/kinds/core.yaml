@@ -299,7 +299,7 @@
   defaults:
     spec: {type: ClusterIP, sessionAffinity: None, internalTrafficPolicy: Cluster, ports: [{port: 80, protocol: TCP, targetPort: 80}]}
   faults:
-    metadata.name: {metadata: {name: 1a}}
+    metadata.name: {metadata: {name: a.b}}
     spec.ports: {spec: {ports: []}}
     "spec.ports[0].port": {spec: {ports: [{port: 0}]}}
     "spec.ports[0].name": {spec: {ports: [{port: 80}, {port: 81, name: b}]}}

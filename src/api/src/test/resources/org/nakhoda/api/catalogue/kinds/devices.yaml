@@ -57,3 +57,12 @@
   frozen:
     - {patch: {spec: {driver: e.example.com}}, field: spec.driver}
     - {patch: {spec: {nodeName: m}}, field: spec.nodeName}
+- kind: resource.k8s.io/v1 DeviceTaintRule
+  columns: Name, Key, Value, Effect, TimeAdded, Age
+  valid: {metadata: {name: r}, spec: {taint: {key: example.com/hot, effect: NoSchedule}}}
+  faults:
+    spec.taint.key: {spec: {taint: {key: "a b"}}}
+    spec.taint.effect: {spec: {taint: {effect: PreferNoSchedule}}}
+    spec.deviceSelector.driver: {spec: {deviceSelector: {driver: ""}}}
+    spec.deviceSelector.pool: {spec: {deviceSelector: {pool: A}}}
+    spec.deviceSelector.device: {spec: {deviceSelector: {device: a.b}}}

@@ -127,7 +127,7 @@
 - kind: apiextensions.k8s.io/v1 CustomResourceDefinition
   short: crd, crds
   categories: api-extensions
-  columns: Name, Created At
+  columns: Name, Scope, Versions, Created At, Group*, Kind*, ShortNames*, Established*
   valid:
     metadata: {name: ships.example.com}
     spec: {group: example.com, scope: Namespaced, names: {plural: ships, kind: Ship}, versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, properties: {spec: {type: object}}}}}]}
@@ -178,3 +178,21 @@
   valid: {metadata: {name: p1, namespace: a}, timestamp: "2026-01-01T00:00:00Z", window: 10s, containers: [{name: c, usage: {cpu: 123456n, memory: 1000Ki}}]}
   faults:
     metadata.name: {metadata: {name: A_B}}
+- kind: metrics.k8s.io/v1 NodeMetrics
+  columns: Name, cpu, memory, Window
+  valid: {metadata: {name: n1}, timestamp: "2026-01-01T00:00:00Z", window: 10s, usage: {cpu: 123456n, memory: 1000Ki}}
+  faults:
+    metadata.name: {metadata: {name: A_B}}
+- kind: metrics.k8s.io/v1 PodMetrics
+  columns: Name, cpu, memory, Window
+  valid: {metadata: {name: p1, namespace: a}, timestamp: "2026-01-01T00:00:00Z", window: 10s, containers: [{name: c, usage: {cpu: 123456n, memory: 1000Ki}}]}
+  faults:
+    metadata.name: {metadata: {name: A_B}}
+- kind: storagemigration.k8s.io/v1 StorageVersionMigration
+  columns: Name, Resource, Status
+  valid: {metadata: {name: m}, spec: {resource: {group: example.com, resource: boats}}}
+  faults:
+    spec.resource.resource: {spec: {resource: {resource: Boats}}}
+    spec.resource.group: {spec: {resource: {group: a_b}}}
+  frozen:
+    - {patch: {spec: {resource: {resource: ships}}}, field: spec}

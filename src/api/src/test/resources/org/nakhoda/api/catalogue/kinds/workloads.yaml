@@ -72,10 +72,10 @@
     metadata.name: {metadata: {name: a.b}}
     spec.updateStrategy.rollingUpdate.maxUnavailable: {spec: {updateStrategy: {rollingUpdate: {maxUnavailable: 0}}}}
   frozen:
-    - {patch: {spec: {podManagementPolicy: Parallel}}, field: spec}
-    - {patch: {spec: {selector: {matchExpressions: [{key: app, operator: Exists}]}}}, field: spec}
-    - {patch: {spec: {volumeClaimTemplates: [{metadata: {name: data}, spec: {accessModes: [ReadWriteOnce]}}]}}, field: spec}
-    - {patch: {spec: {serviceName: b}}, field: spec}
+    - {patch: {spec: {podManagementPolicy: Parallel}}, field: spec.podManagementPolicy}
+    - {patch: {spec: {selector: {matchExpressions: [{key: app, operator: Exists}]}}}, field: spec.selector}
+    - {patch: {spec: {volumeClaimTemplates: [{metadata: {name: data}, spec: {accessModes: [ReadWriteOnce]}}]}}, field: spec.volumeClaimTemplates}
+    - {patch: {spec: {serviceName: b}}, field: spec.serviceName}
   warnings:
     "spec.revisionHistoryLimit: a negative value retains all historical revisions; a value >= 0 is recommended": {spec: {revisionHistoryLimit: -1}}
 - kind: batch/v1 CronJob
@@ -154,7 +154,8 @@
   faults:
     spec.maxReplicas: {spec: {maxReplicas: 0}}
     "spec.maxReplicas ": {spec: {minReplicas: 5}}
-    spec.minReplicas: {spec: {minReplicas: 0}}
+    spec.minReplicas: {spec: {minReplicas: -1}}
+    spec.metrics: {spec: {minReplicas: 0}}
     spec.scaleTargetRef.kind: {spec: {scaleTargetRef: {kind: null}}}
     spec.scaleTargetRef.name: {spec: {scaleTargetRef: {name: null}}}
     "spec.metrics[0].type": {spec: {metrics: [{type: Odd}]}}

@@ -1,0 +1,2 @@
+/** Carries out StorageVersionMigrations. */
+package org.nakhoda.controllers.storagemigration;

@@ -71,7 +71,7 @@ final class ApiApplication extends ResourceConfig {
                 new OpenApiResource(endpoints.openApi()),
                 new HealthResource(endpoints.health()),
                 new VersionResource(endpoints.version()),
-                new MetricsResource(endpoints.metrics()),
+                new MetricsResource(endpoints.metrics(), endpoints.health()),
                 new FlowControlDebugResource(endpoints.flowControl()),
                 new IssuerConfigurationResource(endpoints.issuer()),
                 new IssuerKeysResource(endpoints.issuer()),

@@ -2,6 +2,7 @@ package org.nakhoda.apiserver.jaxrs.resource;
 
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
+import org.nakhoda.apiserver.monitoring.health.HealthEndpoints;
 import org.nakhoda.apiserver.monitoring.metrics.MetricsEndpoint;
 import org.nakhoda.apiserver.request.ApiResponse;
 
@@ -9,13 +10,21 @@ import org.nakhoda.apiserver.request.ApiResponse;
 @Path("metrics")
 public final class MetricsResource {
     private final MetricsEndpoint metrics;
+    private final HealthEndpoints health;
 
-    public MetricsResource(MetricsEndpoint metrics) {
+    public MetricsResource(MetricsEndpoint metrics, HealthEndpoints health) {
+        this.health = health;
         this.metrics = metrics;
     }
 
     @GET
     public ApiResponse scrape() {
         return metrics.scrape();
+    }
+
+    @GET
+    @Path("slis")
+    public ApiResponse serviceLevelIndicators() {
+        return health.metrics();
     }
 }

@@ -25,6 +25,7 @@ public final class HealthEndpoints {
 
     private final Map<String, List<HealthCheck>> endpoints;
     private final Set<String> failing = ConcurrentHashMap.newKeySet();
+    private final HealthMetrics metrics = new HealthMetrics();
 
     /**
      * @param live what a restart would help; also answers {@code /healthz}
@@ -58,7 +59,7 @@ public final class HealthEndpoints {
                 report.append("[+]").append(check.name()).append(" excluded: ok\n");
                 continue;
             }
-            Optional<String> failure = failure(check);
+            Optional<String> failure = failure(endpoint, check);
             if (failure.isEmpty()) {
                 report.append("[+]").append(check.name()).append(" ok\n");
             } else {
@@ -85,7 +86,7 @@ public final class HealthEndpoints {
     public ApiResponse one(String endpoint, String name) {
         for (HealthCheck check : endpoints.get(endpoint)) {
             if (check.name().equals(name)) {
-                return failure(check)
+                return failure(endpoint, check)
                         .map(reason -> ApiResponse.text(500, "internal server error: " + reason + "\n"))
                         .orElseGet(() -> ApiResponse.text(200, "ok"));
             }
@@ -93,13 +94,18 @@ public final class HealthEndpoints {
         throw ApiException.of(Reason.NOT_FOUND, "there is no health check \"" + name + "\"");
     }
 
-    private Optional<String> failure(HealthCheck check) {
+    public ApiResponse metrics() {
+        return metrics.scrape();
+    }
+
+    private Optional<String> failure(String endpoint, HealthCheck check) {
         Optional<String> failure;
         try {
             failure = check.failure().get();
         } catch (RuntimeException e) {
             failure = Optional.of(e.toString());
         }
+        metrics.observe(endpoint, check.name(), failure.isEmpty());
         if (failure.isPresent() && failing.add(check.name())) {
             LOG.warn("Health check {} fails: {}", check.name(), failure.get());
         } else if (failure.isEmpty() && failing.remove(check.name())) {

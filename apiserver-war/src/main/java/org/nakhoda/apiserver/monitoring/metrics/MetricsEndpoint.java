@@ -44,6 +44,11 @@ public final class MetricsEndpoint implements AutoCloseable {
 
     public ApiResponse scrape() {
         beforehand.forEach(Runnable::run);
+        return response(registry);
+    }
+
+    /** The registry's metrics in Prometheus' text format. */
+    public static ApiResponse response(PrometheusMeterRegistry registry) {
         byte[] text = registry.scrape(TEXT).getBytes(StandardCharsets.UTF_8);
         return new ApiResponse(200, Map.of(), new ApiResponse.Body.Whole(TEXT, text));
     }

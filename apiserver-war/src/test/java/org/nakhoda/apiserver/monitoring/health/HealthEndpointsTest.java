@@ -70,6 +70,24 @@ class HealthEndpointsTest {
     }
 
     @Test
+    void resultsAreCountedByCheckAndEndpoint() {
+        routes.handle(get("/livez"));
+        routes.handle(get("/readyz"));
+        storeFault = "down";
+        routes.handle(get("/readyz/store"));
+        routes.handle(get("/readyz?exclude=store"));
+
+        assertThat(text(routes.handle(get("/metrics/slis"))).lines())
+                .contains(
+                        "kubernetes_healthcheck{name=\"ping\",type=\"livez\"} 1.0",
+                        "kubernetes_healthcheck{name=\"store\",type=\"readyz\"} 0.0",
+                        "kubernetes_healthchecks_total{name=\"ping\",status=\"success\",type=\"readyz\"} 2.0",
+                        "kubernetes_healthchecks_total{name=\"store\",status=\"success\",type=\"readyz\"} 1.0",
+                        "kubernetes_healthchecks_total{name=\"store\",status=\"error\",type=\"readyz\"} 1.0",
+                        "# TYPE process_start_time_seconds gauge");
+    }
+
+    @Test
     void aCheckThatThrowsFails() {
         HealthEndpoints throwing = new HealthEndpoints(
                 List.of(new HealthCheck("x", () -> {

@@ -45,7 +45,7 @@ final class TrustBundleContent {
                 .toList();
     }
 
-    /** The certificates of a PEM text, each encoded anew. */
+    /** The certificates in a PEM string, re-encoded to drop comments and headers. */
     static List<String> certificates(String pem) throws VolumeException {
         try {
             List<String> certificates = new ArrayList<>();

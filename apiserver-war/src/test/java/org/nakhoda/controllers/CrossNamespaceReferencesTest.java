@@ -1,6 +1,7 @@
 package org.nakhoda.controllers;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -84,6 +85,15 @@ class CrossNamespaceReferencesTest {
                     .allSatisfy(name -> assertThat(SafeReferenceLookup.get(objects, name))
                             .as(name)
                             .isEmpty());
+        }
+    }
+
+    @Test
+    void a_reference_may_contain_colons() {
+        try (KubernetesClient client = client()) {
+            // only a request that is sent can be forbidden
+            assertThatThrownBy(() -> SafeReferenceLookup.get(client.rbac().clusterRoles(), "system:discovery"))
+                    .hasMessageContaining("\"system:discovery\" is forbidden");
         }
     }
 

@@ -127,6 +127,12 @@ class PodCertificateRequestTest {
     }
 
     @Test
+    void theLifetimeHasLimits() {
+        request(SPEC.deepCopy().put("maxExpirationSeconds", 3599)).refused(422, "Invalid", "must be >= 3600");
+        request(SPEC.deepCopy().put("maxExpirationSeconds", 7862401)).refused(422, "Invalid", "must be <= 7862400");
+    }
+
+    @Test
     void aNodeReadsOnlyItsOwnRequestsAndSignsNone() throws Exception {
         String request = newRequest();
         TestClient other = node(NAME + "-other");

@@ -17,6 +17,7 @@ import org.nakhoda.api.validation.SignerNames;
 import org.nakhoda.api.validation.ValueValidation;
 import org.nakhoda.api.x509.CertificateRequest;
 import org.nakhoda.api.x509.Pem;
+import org.nakhoda.api.x509.UnverifiedCertificate;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -101,7 +102,7 @@ public final class CertificateSigningRequestStrategy extends ObjectStrategy {
                 throw new CertificateParsingException("must contain at least one CERTIFICATE PEM block");
             }
             for (Pem.Block block : blocks) {
-                block.certificate();
+                UnverifiedCertificate.parse(block);
             }
         } catch (CertificateException e) {
             errors.invalid(path, "<certificate data>", e.getMessage());

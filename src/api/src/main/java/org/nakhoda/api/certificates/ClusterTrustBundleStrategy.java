@@ -2,7 +2,6 @@ package org.nakhoda.api.certificates;
 
 import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
-import java.security.cert.X509Certificate;
 import java.util.HashSet;
 import java.util.Set;
 import org.nakhoda.api.catalogue.JsonTreeAccessors;
@@ -15,6 +14,7 @@ import org.nakhoda.api.validation.NameValidation;
 import org.nakhoda.api.validation.SignerNames;
 import org.nakhoda.api.validation.ValueValidation;
 import org.nakhoda.api.x509.Pem;
+import org.nakhoda.api.x509.UnverifiedCertificate;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Validates ClusterTrustBundles. */
@@ -61,11 +61,11 @@ final class ClusterTrustBundleStrategy extends ObjectStrategy {
             errors.tooLong(BUNDLE, MAX_BYTES);
             return;
         }
-        Set<X509Certificate> seen = new HashSet<>();
+        Set<UnverifiedCertificate> seen = new HashSet<>();
         try {
             for (Pem.Block block : Pem.blocks(pem)) {
-                X509Certificate certificate = block.certificate();
-                if (certificate.getBasicConstraints() < 0) {
+                UnverifiedCertificate certificate = UnverifiedCertificate.parse(block);
+                if (!certificate.isCa()) {
                     throw new CertificateException("it is not a CA certificate");
                 }
                 if (!seen.add(certificate)) {

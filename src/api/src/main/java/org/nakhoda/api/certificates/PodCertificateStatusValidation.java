@@ -1,13 +1,12 @@
 package org.nakhoda.api.certificates;
 
+import java.nio.ByteBuffer;
 import java.security.PublicKey;
 import java.security.cert.CertificateException;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Predicate;
 import org.nakhoda.api.catalogue.ColumnFactories;
 import org.nakhoda.api.catalogue.JsonTreeAccessors;
@@ -17,6 +16,7 @@ import org.nakhoda.api.validation.FieldPath;
 import org.nakhoda.api.validation.ValueValidation;
 import org.nakhoda.api.x509.CertificateRequest;
 import org.nakhoda.api.x509.Pem;
+import org.nakhoda.api.x509.UnverifiedCertificate;
 import tools.jackson.databind.JsonNode;
 
 /** What a signer may write: one final condition, and with {@code Issued} a certificate that matches the request. */
@@ -28,8 +28,6 @@ final class PodCertificateStatusValidation {
     private static final int MAX_CHAIN_BYTES = 100 << 10;
     private static final Duration REFRESH_MARGIN = Duration.ofMinutes(10);
     private static final String OMITTED = "<value omitted>";
-    private static final int EMAIL_NAME = 1;
-    private static final int DNS_NAME = 2;
 
     private PodCertificateStatusValidation() {}
 
@@ -72,10 +70,14 @@ final class PodCertificateStatusValidation {
             return;
         }
         try {
+            List<UnverifiedCertificate> certificates = new ArrayList<>();
             for (Pem.Block block : Pem.blocks(chain)) {
-                block.certificate();
+                certificates.add(UnverifiedCertificate.parse(block));
             }
-            X509Certificate leaf = Pem.certificate(chain);
+            if (certificates.isEmpty()) {
+                throw new CertificateException("there is no PEM block CERTIFICATE");
+            }
+            UnverifiedCertificate leaf = certificates.get(0);
             checkLeaf(leaf, spec);
             times(leaf, status, errors);
         } catch (CertificateException e) {
@@ -83,33 +85,29 @@ final class PodCertificateStatusValidation {
         }
     }
 
-    private static void checkLeaf(X509Certificate leaf, JsonNode spec) throws CertificateException {
+    private static void checkLeaf(UnverifiedCertificate leaf, JsonNode spec) throws CertificateException {
         PublicKey requested = CertificateRequest.parse(PodCertificateRequestStrategy.stubOf(spec))
                 .publicKey();
-        if (!Arrays.equals(requested.getEncoded(), leaf.getPublicKey().getEncoded())) {
+        if (!ByteBuffer.wrap(requested.getEncoded()).equals(leaf.publicKey())) {
             throw new CertificateException("the leaf certificate was not issued for the requested public key");
         }
-        Duration lifetime = Duration.between(
-                leaf.getNotBefore().toInstant(), leaf.getNotAfter().toInstant());
+        Duration lifetime = Duration.between(leaf.notBefore(), leaf.notAfter());
         if (lifetime.compareTo(PodCertificateValidation.MIN_LIFETIME) < 0
                 || lifetime.toSeconds() > spec.path("maxExpirationSeconds").asLong()) {
             throw new CertificateException(
                     "the leaf certificate's lifetime must be between 1 hour and spec.maxExpirationSeconds");
         }
-        for (List<?> name : Objects.requireNonNullElse(leaf.getSubjectAlternativeNames(), List.<List<?>>of())) {
-            String value = name.get(1).toString();
-            if (name.get(0).equals(DNS_NAME) && ("." + value + ".").contains("..")) {
-                throw new CertificateException("a DNS name of the leaf certificate has an empty label");
-            }
-            if (name.get(0).equals(EMAIL_NAME) && !value.matches("[^@\\s]+@[^@\\s]+")) {
-                throw new CertificateException("an email address of the leaf certificate is malformed");
-            }
+        if (leaf.names().dns().stream().anyMatch(name -> ("." + name + ".").contains(".."))) {
+            throw new CertificateException("a DNS name of the leaf certificate has an empty label");
+        }
+        if (!leaf.names().emails().stream().allMatch(name -> name.matches("[^@\\s]+@[^@\\s]+"))) {
+            throw new CertificateException("an email address of the leaf certificate is malformed");
         }
     }
 
-    private static void times(X509Certificate leaf, JsonNode status, FieldErrors errors) {
-        Instant notBefore = leaf.getNotBefore().toInstant();
-        Instant notAfter = leaf.getNotAfter().toInstant();
+    private static void times(UnverifiedCertificate leaf, JsonNode status, FieldErrors errors) {
+        Instant notBefore = leaf.notBefore();
+        Instant notAfter = leaf.notAfter();
         time(status, "notBefore", notBefore::equals, "must be the leaf certificate's NotBefore", errors);
         time(status, "notAfter", notAfter::equals, "must be the leaf certificate's NotAfter", errors);
         time(

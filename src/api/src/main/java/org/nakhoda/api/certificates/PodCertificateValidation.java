@@ -6,7 +6,6 @@ import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
 import org.nakhoda.api.validation.MetadataValidation;
 import org.nakhoda.api.validation.SignerNames;
-import org.nakhoda.api.validation.ValueValidation;
 import tools.jackson.databind.JsonNode;
 
 /** The rules that a {@code podCertificate} volume source and a PodCertificateRequest share. */
@@ -23,8 +22,15 @@ public final class PodCertificateValidation {
         Duration longest = SignerNames.belongsToKubernetes(JsonTreeAccessors.text(parent, "signerName"))
                 ? DEFAULT_LIFETIME
                 : MAX_LIFETIME;
-        ValueValidation.within(
-                parent, "maxExpirationSeconds", MIN_LIFETIME.toSeconds(), longest.toSeconds(), path, errors);
+        JsonNode seconds = parent.path("maxExpirationSeconds");
+        if (seconds.isNumber()
+                && (seconds.asLong() < MIN_LIFETIME.toSeconds() || seconds.asLong() > longest.toSeconds())) {
+            String limit = seconds.asLong() > longest.toSeconds()
+                    ? "<= " + longest.toSeconds()
+                    : ">= " + MIN_LIFETIME.toSeconds();
+            errors.invalid(
+                    path.child("maxExpirationSeconds"), seconds, "if provided, maxExpirationSeconds must be " + limit);
+        }
         MetadataValidation.annotations(parent.path(annotations), path.child(annotations), errors);
         for (String key : parent.path(annotations).propertyNames()) {
             if (!key.contains("/")) {

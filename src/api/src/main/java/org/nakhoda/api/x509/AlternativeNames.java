@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.nakhoda.api.net.IpAddress;
 
-/** The subject alternative names that a request asks for. As in Kubernetes, names of other types are dropped. */
+/** The subject alternative names of a certificate or a request for one. As in Kubernetes, names of other types are dropped. */
 public record AlternativeNames(List<String> dns, List<IpAddress> addresses, List<String> emails, List<String> uris) {
     public static final AlternativeNames NONE = new AlternativeNames(List.of(), List.of(), List.of(), List.of());
 

@@ -45,10 +45,7 @@ public final class Pem {
 
         /** @throws CertificateException if the block is anything but one certificate */
         public X509Certificate certificate() throws CertificateException {
-            if (!type.equals(CERTIFICATE)) {
-                throw new CertificateParsingException("only CERTIFICATE PEM blocks are allowed, found " + type);
-            }
-            byte[] der = der();
+            byte[] der = certificateDer();
             Der.sequence(der); // otherwise the JDK would look for PEM inside the block
             try {
                 return (X509Certificate)
@@ -56,6 +53,13 @@ public final class Pem {
             } catch (CertificateException e) {
                 throw new CertificateParsingException("a PEM block CERTIFICATE is not a valid X.509 certificate", e);
             }
+        }
+
+        byte[] certificateDer() throws CertificateParsingException {
+            if (!type.equals(CERTIFICATE)) {
+                throw new CertificateParsingException("only CERTIFICATE PEM blocks are allowed, found " + type);
+            }
+            return der();
         }
 
         @Override

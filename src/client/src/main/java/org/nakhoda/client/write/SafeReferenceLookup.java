@@ -16,7 +16,10 @@ public final class SafeReferenceLookup {
      * @return empty if there is no such object, or if no object can have this name
      */
     public static <T> Optional<T> get(Nameable<? extends Gettable<T>> objects, String name) {
-        if (name == null || name.isEmpty() || !ObjectPath.segment(name).equals(name)) {
+        // a colon, as in the name of a signer's ClusterTrustBundle, has no special meaning in a path
+        if (name == null
+                || name.isEmpty()
+                || !ObjectPath.segment(name).replace("%3A", ":").equals(name)) {
             return Optional.empty();
         }
         return Optional.ofNullable(objects.withName(name).get());

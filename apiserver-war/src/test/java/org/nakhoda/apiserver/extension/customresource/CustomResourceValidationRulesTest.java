@@ -83,6 +83,16 @@ class CustomResourceValidationRulesTest {
     }
 
     @Test
+    void rules_run_unless_an_error_makes_them_unsafe() {
+        declare(
+                "{type: object, properties: {a: {type: integer, maximum: 5}}, x-kubernetes-validations: [{rule: self.a != 7, message: no sevens}]}");
+
+        admin.post(boats(), boat("{a: 7}")).refused(422, "Invalid", "less than or equal to 5", "no sevens");
+        admin.post(boats(), boat("{a: x}"))
+                .refused(422, "Invalid", "must be of type integer", "rules were not checked");
+    }
+
+    @Test
     void a_schema_that_is_not_structural_is_refused() {
         JsonNode refused = admin.post(CRDS, definition("{type: object, properties: {a: {}}, anyOf: [{type: object}]}"))
                 .expect(422);

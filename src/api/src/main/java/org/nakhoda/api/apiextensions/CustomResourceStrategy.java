@@ -12,11 +12,19 @@ import org.nakhoda.api.validation.NameValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.NullNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** What a declaration says about its objects: defaults and validation by its schema, a status if it has the subresource. */
 final class CustomResourceStrategy extends ObjectStrategy {
     private static final Set<String> STANDARD_FINALIZERS = Set.of("foregroundDeletion", "kubernetes", "orphan");
+
+    private static final Set<String> BLOCKING_ERRORS = Set.of(
+            "FieldValueNotSupported",
+            "FieldValueRequired",
+            "FieldValueTooLong",
+            "FieldValueTooMany",
+            "FieldValueTypeInvalid");
 
     private final JsonNode schema;
     private final CelValidationRules rules;
@@ -77,10 +85,15 @@ final class CustomResourceStrategy extends ObjectStrategy {
         return value;
     }
 
-    /** Rules count on the shape of what they judge, so that they are silent about an object that is wrong already. */
-    private void judge(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        if (errors.isEmpty()) {
+    /** Rules rely on the types, required fields and size limits of the schema, so they do not run if one of those is violated. */
+    private void validateRules(ObjectNode object, ObjectNode old, FieldErrors errors) {
+        if (errors.causes().stream().noneMatch(cause -> BLOCKING_ERRORS.contains(cause.reason()))) {
             rules.judge(object, old, errors);
+        } else if (!rules.equals(CelValidationRules.NONE)) {
+            errors.invalid(
+                    "<nil>",
+                    NullNode.getInstance(),
+                    "some validation rules were not checked because the object was invalid; correct the existing errors to complete validation");
         }
     }
 
@@ -88,21 +101,21 @@ final class CustomResourceStrategy extends ObjectStrategy {
     public void validateCreate(ObjectNode object, FieldErrors errors) {
         super.validateCreate(object, errors);
         CustomResourceValidation.judge(schema, object, errors);
-        judge(object, null, errors);
+        validateRules(object, null, errors);
     }
 
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
         super.validateUpdate(object, old, errors);
         CustomResourceValidation.judge(schema, object, old, errors);
-        judge(object, old, errors);
+        validateRules(object, old, errors);
     }
 
     @Override
     public void validateStatusUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
         super.validateStatusUpdate(object, old, errors);
         CustomResourceValidation.judge(schema, object, old, errors);
-        judge(object, old, errors);
+        validateRules(object, old, errors);
     }
 
     /** There is no telling what a custom resource's status is made of. */

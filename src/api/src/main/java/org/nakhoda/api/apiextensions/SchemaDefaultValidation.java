@@ -22,11 +22,10 @@ final class SchemaDefaultValidation {
         JsonNode value = schema.path("default");
         if (schema.hasNonNull("default")) {
             FieldPath place = path.child("default");
-            if (!identity && hasUnknown(schema, value)) {
+            if (!identity && hasUnknown(schema, value, false)) {
                 errors.invalid(place, value, "must not have unknown fields");
             }
             new CustomResourceValidation(errors).value(schema, value, place);
-            ListTypeValidation.judge(schema, value, place, errors);
         }
         if (schema.path("items").isObject()) {
             walk(schema.path("items"), path.child("items"), false, identity && !resource, errors);
@@ -37,17 +36,19 @@ final class SchemaDefaultValidation {
         }
     }
 
-    private static boolean hasUnknown(JsonNode schema, JsonNode value) {
+    /** @param preserved whether the value is an item of a list that preserves unknown fields */
+    private static boolean hasUnknown(JsonNode schema, JsonNode value, boolean preserved) {
+        boolean preserves = preserved || JsonTreeAccessors.flag(schema, "x-kubernetes-preserve-unknown-fields");
         if (value.isArray()) {
             for (JsonNode item : value) {
-                if (hasUnknown(schema.path("items"), item)) {
+                if (hasUnknown(schema.path("items"), item, preserves)) {
                     return true;
                 }
             }
             return false;
         }
         JsonNode additional = schema.path("additionalProperties");
-        boolean open = JsonTreeAccessors.flag(schema, "x-kubernetes-preserve-unknown-fields")
+        boolean open = preserves
                 || additional.isBoolean() && additional.asBoolean()
                 || JsonTreeAccessors.flag(schema, "x-kubernetes-int-or-string");
         boolean embedded = JsonTreeAccessors.flag(schema, "x-kubernetes-embedded-resource");
@@ -55,7 +56,7 @@ final class SchemaDefaultValidation {
             JsonNode known = schema.path("properties").path(field.getKey());
             JsonNode declared = known.isObject() ? known : additional;
             if (declared.isObject()) {
-                if (hasUnknown(declared, field.getValue())) {
+                if (hasUnknown(declared, field.getValue(), false)) {
                     return true;
                 }
             } else if (!open && !(embedded && IDENTITY.contains(field.getKey()))) {

@@ -61,6 +61,8 @@ class CrdSchemasTest {
                 "{type: object, x-kubernetes-map-type: odd} | s.properties[a].x-kubernetes-map-type Unsupported value: \"odd\": supported values: \"atomic\", \"granular\"",
                 "{type: array, items: {type: string}, uniqueItems: true} | s.properties[a].uniqueItems Forbidden: uniqueItems cannot be set to true since the runtime complexity becomes quadratic",
                 "{type: string, definitions: {x: {type: string}}} | s.properties[a].definitions Forbidden: definitions is not supported",
+                "{x-kubernetes-preserve-unknown-fields: true, default: [{z: 1}]} | s.properties[a]",
+                "{type: array, items: {type: string}, x-kubernetes-list-type: set, default: [x, x]} | s.properties[a]",
                 "{type: string, default: 1} | s.properties[a].default Invalid value: \"integer\": s.properties[a].default in body must be of type string: \"integer\"",
                 "{type: object, properties: {x: {type: string}}, default: {z: 1}} | s.properties[a].default Invalid value: {\"z\":1}: must not have unknown fields",
                 "{type: string, pattern: '(a'} | s.properties[a].pattern Invalid value: \"(a\": must be a valid regular expression, but isn't: missing closing )"

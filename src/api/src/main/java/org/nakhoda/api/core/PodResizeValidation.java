@@ -41,6 +41,16 @@ public final class PodResizeValidation {
                 return;
             }
             for (int i = 0; i < containers.size(); i++) {
+                if (!containers
+                        .get(i)
+                        .path("name")
+                        .equals(before.path(list).path(i).path("name"))) {
+                    errors.forbidden(
+                            SPEC.child(list).index(i).child("name"),
+                            list + " may not be renamed or reordered on resize");
+                }
+            }
+            for (int i = 0; i < containers.size(); i++) {
 
                 if (containers.get(i) instanceof ObjectNode container
                         && before.path(list).get(i) instanceof ObjectNode was) {

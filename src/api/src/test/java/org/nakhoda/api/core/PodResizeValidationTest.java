@@ -2,6 +2,7 @@ package org.nakhoda.api.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.nakhoda.api.json.Yaml;
@@ -17,6 +18,18 @@ class PodResizeValidationTest {
               - {name: second, resources: {requests: {cpu: 200m}}, resizePolicy: [{resourceName: cpu, restartPolicy: RestartContainer}]}
               containers: [{name: main, resources: {requests: {cpu: 300m}, claims: [{name: gpu}]}}]
             """;
+
+    @Test
+    void a_renamed_container_is_named() {
+        FieldErrors errors = new FieldErrors();
+
+        PodResizeValidation.validate(
+                (ObjectNode) Yaml.parse(POD.replace("name: main", "name: other")),
+                (ObjectNode) Yaml.parse(POD),
+                errors);
+
+        assertThat(errors.causes()).first().asString().contains("spec.containers[0].name", "may not be renamed");
+    }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """

@@ -12,6 +12,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.nakhoda.client.ClusterConnection;
+import org.nakhoda.client.component.ControlPlaneComponentType;
 import org.nakhoda.client.component.LeaderElectedComponent;
 import org.nakhoda.client.informer.Informers;
 import org.nakhoda.client.informer.SharedInformerSource;
@@ -20,6 +21,7 @@ import org.nakhoda.client.reconcile.ReconcileObserver;
 import org.nakhoda.controllers.attachment.AttachDetachController;
 import org.nakhoda.controllers.autoscaling.HorizontalPodAutoscalerController;
 import org.nakhoda.controllers.certificates.ApiServerTrustBundlePublisher;
+import org.nakhoda.controllers.certificates.BootstrapSigner;
 import org.nakhoda.controllers.certificates.CsrCleanerController;
 import org.nakhoda.controllers.certificates.CsrSigningController;
 import org.nakhoda.controllers.certificates.NodeClientCsrApprover;
@@ -33,6 +35,7 @@ import org.nakhoda.controllers.daemonset.DaemonSetController;
 import org.nakhoda.controllers.deployment.DeploymentController;
 import org.nakhoda.controllers.disruption.DisruptionController;
 import org.nakhoda.controllers.disruption.StaleDisruptionConditionController;
+import org.nakhoda.controllers.endpoint.DnsEndpointsController;
 import org.nakhoda.controllers.endpoint.EndpointSliceController;
 import org.nakhoda.controllers.endpoint.EndpointSliceMirroringController;
 import org.nakhoda.controllers.endpoint.EndpointsController;
@@ -228,7 +231,13 @@ public final class ControllerManager implements LeaderElectedComponent {
     private void prepareLocked() {
         Informers shared = new Informers(clientFor(USER), executor, SharedInformerSource.of(controlPlane));
         ControllerContext context = new ControllerContext(
-                shared, account -> clientFor(ACCOUNTS + account), executor, clock, observer, config);
+                shared,
+                account -> clientFor(ACCOUNTS + account),
+                executor,
+                clock,
+                observer,
+                controlPlane.metrics(ControlPlaneComponentType.CONTROLLERS.component()),
+                config);
         List<ControllerRunner<?>> all = new ArrayList<>();
         config.signer().ifPresent(authority -> all.addAll(CsrSigningController.runners(context, authority)));
         if (!signingOnly) {
@@ -250,6 +259,8 @@ public final class ControllerManager implements LeaderElectedComponent {
         all.add(NodeClientCsrApprover.runner(context));
         all.add(NodeServingCsrApprover.runner(context));
         all.add(CsrCleanerController.runner(context));
+        all.add(BootstrapSigner.runner(context));
+        all.add(DnsEndpointsController.runner(context));
         all.add(PodCertificateRequestCleaner.runner(context));
         config.certificateAuthority()
                 .ifPresent(authority -> all.add(ApiServerTrustBundlePublisher.runner(context, authority)));

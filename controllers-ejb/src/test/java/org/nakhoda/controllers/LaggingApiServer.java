@@ -21,6 +21,7 @@ import org.nakhoda.api.patch.MergePatch;
 import org.nakhoda.api.patch.StrategicMergePatch;
 import org.nakhoda.api.schema.BuiltinSchemas;
 import org.nakhoda.client.informer.Informers;
+import org.nakhoda.client.metrics.MetricRegistry;
 import org.nakhoda.client.reconcile.ControllerRunner;
 import org.nakhoda.client.reconcile.ReconcileObserver;
 import org.nakhoda.client.write.ObjectPath;
@@ -61,6 +62,7 @@ public final class LaggingApiServer {
                 tasks::add,
                 () -> PodFixtures.NOON.plusNanos(++ticks),
                 (controller, outcome, took, depth) -> outcomes.add(outcome),
+                new MetricRegistry(),
                 new ControllerManagerConfig(Optional.empty(), Optional.empty(), Optional.empty()));
     }
 

@@ -11,6 +11,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.nakhoda.client.informer.Informers;
+import org.nakhoda.client.metrics.MetricRegistry;
 import org.nakhoda.config.settings.Settings;
 import org.nakhoda.node.activity.OperationMetrics;
 import org.nakhoda.node.cri.CriClient;
@@ -44,6 +45,7 @@ record AgentContext(
         PluginWatcher plugins,
         PodEvents events,
         OperationMetrics activity,
+        MetricRegistry metrics,
         Supplier<Optional<Node>> node,
         Supplier<List<Pod>> activePods,
         Consumer<String> wake,

@@ -28,7 +28,11 @@ import org.nakhoda.client.connect.ClientConfiguration;
 import org.nakhoda.client.event.EventRecorder;
 import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.informer.Informers;
+import org.nakhoda.client.metrics.MetricRegistry;
+import org.nakhoda.client.metrics.ProcessMetrics;
+import org.nakhoda.client.metrics.RestClientMetrics;
 import org.nakhoda.client.queue.ObjectName;
+import org.nakhoda.config.settings.MetricsSettings;
 import org.nakhoda.config.settings.Settings;
 import org.nakhoda.host.certificate.CertificateFiles;
 import org.nakhoda.host.certificate.NodeCertificateType;
@@ -39,6 +43,7 @@ import org.nakhoda.node.certificate.NodeCsrClient;
 import org.nakhoda.node.cri.CriClient;
 import org.nakhoda.node.event.PodEvents;
 import org.nakhoda.node.eviction.EvictionManager;
+import org.nakhoda.node.http.MetricsServer;
 import org.nakhoda.node.log.ContainerLogRotation;
 import org.nakhoda.node.log.ContainerLogSymlinks;
 import org.nakhoda.node.machine.MachineInfo;
@@ -117,17 +122,26 @@ final class NodeAgent implements AutoCloseable {
         serving.current();
         MasterAddressTracker masters = opened(MasterAddressTracker.of(settings, clock));
         ClientCertificateReloader identity = new ClientCertificateReloader();
+        MetricRegistry metrics = new MetricRegistry();
+        ProcessMetrics.register(metrics);
+        ProcessMetrics.registerVersion(metrics, NodeRegistration.VERSION);
         KubernetesClient client = opened(ClientConfiguration.byCertificate(
                         settings.apiServer(), pki.resolve("ca.crt"), known.certificate(), known.key())
                 .named("kubelet")
                 .withServers(masters.servers(), identity)
-                .open());
+                .open(new RestClientMetrics(metrics)));
         OperationMetrics activity = new OperationMetrics();
         CriClient cri = opened(new CriClient(criSocket(settings), executor, activity));
         Informers informers = opened(Informers.forNode(client, executor));
         EventRecorder recorder = new EventRecorder(client, "kubelet", settings.nodeName(), executor, clock);
         NodeNetwork network = opened(new NodeNetwork(settings, informers, recorder, executor));
         network.keepSavedRules();
+        settings.metrics()
+                .nodeAddress()
+                .ifPresent(address -> opened(new MetricsServer(
+                        address,
+                        MetricsSettings.PROXY_PORT,
+                        () -> network.metrics().scrape() + metrics.scrape())));
         Informer<Pod> podInformer = informers.selected(Pod.class, Map.of("spec.nodeName", settings.nodeName()));
         Informer<Service> services = informers.of(Service.class);
         Informer<Node> nodes = informers.selected(Node.class, Map.of("metadata.name", settings.nodeName()));
@@ -156,6 +170,7 @@ final class NodeAgent implements AutoCloseable {
                 opened(new PluginWatcher(settings.node().kubeletDir(), executor, timer)),
                 PodEvents.recordedBy(recorder),
                 activity,
+                metrics,
                 () -> own(nodes),
                 () -> loops.map(PodWorkers::active).orElse(List.of()),
                 uid -> loops.ifPresent(all -> all.wake(uid)),
@@ -193,7 +208,9 @@ final class NodeAgent implements AutoCloseable {
                 new AgentServer.Identity(serving.certificate(), serving.key(), pki.resolve("ca.crt")),
                 new AgentMetrics(
                         activity,
-                        () -> certificates.map(NodeCertificateManager::ends).orElse(Map.of())));
+                        metrics,
+                        () -> certificates.map(NodeCertificateManager::ends).orElse(Map.of()),
+                        () -> certificates.map(NodeCertificateManager::failures).orElse(Map.of())));
 
         NodeRegistrationAndHealthModule machine = new NodeRegistrationAndHealthModule(around, parts, recorder);
         status = Optional.of(machine.registration);

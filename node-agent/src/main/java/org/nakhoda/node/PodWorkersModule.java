@@ -117,7 +117,7 @@ final class PodWorkersModule {
                 admission,
                 containers.confinement,
                 equipment,
-                new PodResizer.Dependencies(allocations, cri, cgroups, containers.resources, events),
+                new PodResizer.Dependencies(allocations, cri, cgroups, containers.resources, events, around.activity()),
                 statuses,
                 clock);
         workers = new PodWorkers(shared, around.settings().node().mostPods(), executor);

@@ -5,13 +5,16 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import org.nakhoda.node.csi.CsiVolumeManager;
 import org.nakhoda.node.resourcemanager.NodeResourceManager;
+import org.nakhoda.node.volume.LocalBlockDevices;
 import org.nakhoda.node.volume.PodCertificates;
 import org.nakhoda.node.volume.VolumeManager;
+import org.nakhoda.node.volume.VolumeMetrics;
 
 /** Wires up the components that provide pods' volumes. */
 final class VolumesModule {
     final CsiVolumeManager drivers;
     final VolumeManager volumes;
+    private final LocalBlockDevices blockDevices;
 
     VolumesModule(AgentContext around, BiConsumer<String, NodeResourceManager.Rejection> fail) throws IOException {
         drivers = new CsiVolumeManager(new CsiVolumeManager.Dependencies(
@@ -37,10 +40,12 @@ final class VolumesModule {
                 around.node(),
                 drivers,
                 new PodCertificates(around.client(), around.node(), around.events(), around.clock()),
+                new VolumeMetrics(around.metrics(), around.activePods()),
                 around.events());
+        blockDevices = new LocalBlockDevices(around.files());
     }
 
     List<NodeResourceManager> equipment() {
-        return List.of(drivers);
+        return List.of(blockDevices, drivers);
     }
 }

@@ -35,10 +35,12 @@ import org.nakhoda.api.json.Yaml;
 import org.nakhoda.api.patch.MergePatch;
 import org.nakhoda.api.selector.LabelSelector;
 import org.nakhoda.client.connect.ClientSerialization;
+import org.nakhoda.client.metrics.MetricRegistry;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.config.scheduler.SchedulerConfiguration;
 import org.nakhoda.scheduler.cycle.Preemptor;
 import org.nakhoda.scheduler.cycle.Scheduler;
+import org.nakhoda.scheduler.cycle.SchedulerMetrics;
 import org.nakhoda.scheduler.cycle.SchedulingReporter;
 import org.nakhoda.scheduler.device.DeviceCache;
 import org.nakhoda.scheduler.device.ExtendedResourceClaim;
@@ -86,6 +88,7 @@ public final class SchedulerTestHarness
 
     public Instant now = Instant.parse("2026-01-01T00:00:00Z");
 
+    private final MetricRegistry metrics = new MetricRegistry();
     private final Map<String, SchedulingDecision> decisions = new HashMap<>();
     private final Map<String, String> messages = new ConcurrentHashMap<>();
     private final SchedulerConfiguration configuration;
@@ -116,7 +119,18 @@ public final class SchedulerTestHarness
                 },
                 this,
                 this);
-        this.scheduler = new Scheduler(this.configuration, around, this, this, Runnable::run, () -> now);
+        this.scheduler = new Scheduler(
+                this.configuration,
+                around,
+                this,
+                this,
+                Runnable::run,
+                new SchedulerMetrics(metrics, () -> now),
+                () -> now);
+    }
+
+    public String metrics() {
+        return metrics.scrape();
     }
 
     public static <T extends HasMetadata> T read(Class<T> kind, String yaml) {

@@ -14,6 +14,7 @@ import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.networking.DnsNetworkPolicyMode;
+import org.nakhoda.api.networking.KubeDnsEndpointSlice;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.security.authn.Authenticator.Credentials;
@@ -57,10 +58,15 @@ public final class DefaultObjectsInitializer {
         List<ObjectNode> objects = new ArrayList<>();
         objects.addAll(DefaultObjects.namespaces(dnsPolicy()));
         objects.addAll(DefaultObjects.services(settings));
-        if (!dnsServiceHasSelector()) {
+        // Once it exists, the DNS endpoints controller keeps it.
+        boolean hasDnsSlice = store.get(
+                        new ResourceKey(KubernetesEndpointsReconciler.SLICES, "kube-system", KubeDnsEndpointSlice.NAME))
+                .isPresent();
+        if (!hasDnsSlice && !dnsServiceHasSelector()) {
             objects.add(DefaultObjects.dnsEndpoints(settings));
         }
         objects.add(DefaultObjects.workerSettings(settings));
+        objects.addAll(ComponentMetricsServices.services(settings));
         objects.addAll(DefaultObjects.priorityClasses());
         objects.addAll(DefaultRoles.all());
         objects.addAll(ComponentRoles.roles());

@@ -25,7 +25,7 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Keeps the endpoints of the {@code kubernetes} service: the API of every master that is well. No selector finds them, so no
  * controller writes them. An EndpointSlice has one list of ports for all its endpoints, so masters whose ports differ from most
- * have a slice of their own.
+ * have a slice of their own. It also keeps the Endpoints of {@link ComponentMetricsServices}.
  */
 public final class KubernetesEndpointsReconciler implements AutoCloseable {
     static final GroupResource SLICES = new GroupResource("discovery.k8s.io", "endpointslices");
@@ -43,6 +43,7 @@ public final class KubernetesEndpointsReconciler implements AutoCloseable {
 
     private final ClusterStore store;
     private final LoopbackClient api;
+    private final Settings settings;
     private final ApiAddress own;
     private final BackgroundLoop loop;
     private final ScheduledExecutorService timer;
@@ -60,6 +61,7 @@ public final class KubernetesEndpointsReconciler implements AutoCloseable {
             ScheduledExecutorService timer) {
         this.store = store;
         this.api = api;
+        this.settings = settings;
         this.own = new ApiAddress(settings.nodeAddress(), settings.apiPort());
         this.loop = new BackgroundLoop("kubernetes Service endpoint update", executor, this::tick);
         this.timer = timer;
@@ -72,7 +74,7 @@ public final class KubernetesEndpointsReconciler implements AutoCloseable {
      */
     public void begin() {
         reconcile();
-        if (!due().isEmpty()) {
+        if (due().stream().anyMatch(due -> namespace(due.object).equals(NAMESPACE))) {
             throw new IllegalStateException("failed to update the endpoints of the kubernetes Service; see the log");
         }
         loop.tick(timer, LOOK);
@@ -100,14 +102,15 @@ public final class KubernetesEndpointsReconciler implements AutoCloseable {
         for (Due due : due()) {
             GroupResource resource = due.object.path("kind").asString("").equals("Endpoints") ? ENDPOINTS : SLICES;
             if (due.before.isEmpty()) {
-                written &= api.create(path(resource, ""), due.object);
+                written &= api.create(path(resource, namespace(due.object), ""), due.object);
                 continue;
             }
             String name = due.before.get().key().name();
             if (due.wanted) {
-                written &= api.update(path(resource, name), due.object);
+                written &= api.update(path(resource, namespace(due.object), name), due.object);
             } else {
-                written &= api.delete(path(resource, name), due.before.get().uid());
+                written &= api.delete(
+                        path(resource, NAMESPACE, name), due.before.get().uid());
             }
         }
         return written;
@@ -124,6 +127,7 @@ public final class KubernetesEndpointsReconciler implements AutoCloseable {
         List<ObjectNode> slices = slices(addresses);
         List<Due> due = new ArrayList<>();
         add(due, ENDPOINTS, endpoints(addresses));
+        ComponentMetricsServices.endpoints(settings, addresses).forEach(endpoints -> add(due, ENDPOINTS, endpoints));
         slices.forEach(slice -> add(due, SLICES, slice));
         List<String> names =
                 slices.stream().map(KubernetesEndpointsReconciler::name).toList();
@@ -137,7 +141,7 @@ public final class KubernetesEndpointsReconciler implements AutoCloseable {
     }
 
     private void add(List<Due> due, GroupResource resource, ObjectNode wanted) {
-        Optional<StoredObject> before = store.get(new ResourceKey(resource, NAMESPACE, name(wanted)));
+        Optional<StoredObject> before = store.get(new ResourceKey(resource, namespace(wanted), name(wanted)));
         Optional<ObjectNode> written = before.isEmpty()
                 ? Optional.of(wanted)
                 : DefaultObjectRepairPlan.completed(
@@ -149,10 +153,14 @@ public final class KubernetesEndpointsReconciler implements AutoCloseable {
         return object.path("metadata").path("name").asString("");
     }
 
-    private static List<String> path(GroupResource resource, String name) {
+    private static String namespace(ObjectNode object) {
+        return object.path("metadata").path("namespace").asString("");
+    }
+
+    private static List<String> path(GroupResource resource, String namespace, String name) {
         List<String> path = new ArrayList<>(
                 resource.equals(ENDPOINTS) ? List.of("api", "v1") : List.of("apis", resource.group(), "v1"));
-        path.addAll(List.of("namespaces", NAMESPACE, resource.resource()));
+        path.addAll(List.of("namespaces", namespace, resource.resource()));
         if (!name.isEmpty()) {
             path.add(name);
         }

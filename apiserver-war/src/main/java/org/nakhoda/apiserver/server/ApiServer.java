@@ -17,6 +17,8 @@ import org.nakhoda.apiserver.extension.client.ExtensionClient;
 import org.nakhoda.apiserver.extension.client.ServiceEndpoints;
 import org.nakhoda.apiserver.extension.customresource.ConversionWebhookClient;
 import org.nakhoda.apiserver.extension.customresource.LiveCatalogue;
+import org.nakhoda.apiserver.monitoring.metrics.CertificateMetrics;
+import org.nakhoda.apiserver.monitoring.metrics.MetricsEndpoint;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.ApiRouter;
@@ -54,7 +56,16 @@ public final class ApiServer implements HttpRequestHandler, AutoCloseable {
         this.audit = audit;
         this.monitoring = new MonitoringModule(store, audit, this::leading);
         this.context = new ServerContext(
-                settings, store, catalogue, router, monitoring.metrics.registry(), Clock.systemUTC(), timer, executor);
+                settings,
+                store,
+                catalogue,
+                router,
+                monitoring.metrics.registry(),
+                monitoring.metrics.kubernetesMetrics(),
+                Clock.systemUTC(),
+                timer,
+                executor);
+        CertificateMetrics.register(context.metrics(), context.pki());
         this.security = new SecurityModule(context);
         this.registry = new RegistryModule(context, security);
         this.routing = new RoutingModule(context, security, registry, monitoring, audit);
@@ -87,6 +98,7 @@ public final class ApiServer implements HttpRequestHandler, AutoCloseable {
             server.router.connect(jaxRs.deploy(server.endpoints(), server.filterServices()));
             store.masters().ifPresent(masters -> masters.perform(server.leader.forwardedRequests));
             server.monitoring.readiness.start();
+            server.security.watchConfigFiles(timer);
             return server;
         } catch (IOException e) {
             store.close();
@@ -105,6 +117,10 @@ public final class ApiServer implements HttpRequestHandler, AutoCloseable {
         return routing.filterServices;
     }
 
+    public MetricsEndpoint metrics() {
+        return monitoring.metrics;
+    }
+
     public ApiRouter router() {
         return router;
     }
@@ -113,6 +129,7 @@ public final class ApiServer implements HttpRequestHandler, AutoCloseable {
     public List<String> admissionPlugins() {
         return Stream.concat(
                         registry.admission.stream().map(AdmissionPlugin::name), Stream.of(ResourceQuotaAdmission.NAME))
+                .filter(name -> !context.settings().access().disabledPlugins().contains(name))
                 .toList();
     }
 

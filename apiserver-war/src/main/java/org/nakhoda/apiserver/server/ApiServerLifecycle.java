@@ -22,6 +22,7 @@ import org.nakhoda.apiserver.routing.JaxRsRuntime;
 import org.nakhoda.apiserver.transport.http.HttpRequestHandler;
 import org.nakhoda.apiserver.transport.invm.InVmControlPlane;
 import org.nakhoda.client.ClusterConnection;
+import org.nakhoda.client.component.ControlPlaneComponentType;
 import org.nakhoda.config.datadir.DataDirectoryLayout;
 import org.nakhoda.config.settings.Settings;
 import org.nakhoda.db.ClusterStoreFactory;
@@ -123,6 +124,9 @@ public final class ApiServerLifecycle implements HttpRequestHandler {
         if (current == null) {
             current = ApiServer.open(
                     settings, indexer -> ClusterStoreFactory.open(settings, pool, indexer), jaxRs, timer, executor);
+            for (ControlPlaneComponentType type : ControlPlaneComponentType.values()) {
+                current.metrics().addComponent(type.component(), controlPlane.metrics(type.component()));
+            }
             server = current;
         }
         if (stopped) {

@@ -1,12 +1,14 @@
 package org.nakhoda.apiserver.server;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executor;
+import org.nakhoda.apiserver.configfile.ReloadingConfig;
 import org.nakhoda.apiserver.console.ConsoleBackend;
 import org.nakhoda.apiserver.console.LoginCredentialChecks;
 import org.nakhoda.apiserver.console.session.SessionCipher;
@@ -17,20 +19,22 @@ import org.nakhoda.apiserver.security.authn.ClientCertificateAuthenticator;
 import org.nakhoda.apiserver.security.authn.ForwardedCallerAuthenticator;
 import org.nakhoda.apiserver.security.authn.MasterCertificateVerifier;
 import org.nakhoda.apiserver.security.authn.ServiceAccountTokenAuthenticator;
+import org.nakhoda.apiserver.security.authn.UserInfo;
+import org.nakhoda.apiserver.security.oidc.AuthenticationConfiguration;
 import org.nakhoda.apiserver.security.oidc.AuthorizationCodeFlow;
 import org.nakhoda.apiserver.security.oidc.IdTokenAuthenticator;
 import org.nakhoda.apiserver.security.oidc.OidcProviderClient;
 import org.nakhoda.apiserver.security.revocation.CertificateInventoryStore;
 import org.nakhoda.apiserver.security.revocation.RevocationCheck;
 import org.nakhoda.config.settings.LoginSettings;
-import org.nakhoda.config.settings.Settings;
-import org.nakhoda.db.store.ClusterStore;
+import org.nakhoda.config.settings.Setting;
 
 /** Wires up the authenticators. */
 final class AuthenticationModule {
+    final Optional<ReloadingConfig<AuthenticationConfiguration>> config;
     private final LoginSettings settings;
     private final SessionCipher seal;
-    private final Optional<IdTokenAuthenticator> idTokens;
+    private final List<Authenticator> externalIssuers = new ArrayList<>();
     private final Optional<AuthorizationCodeFlow> codeFlow;
     private final MasterCertificateVerifier masters;
     private final RevocationCheck revocations;
@@ -38,32 +42,62 @@ final class AuthenticationModule {
 
     /** @throws IllegalArgumentException if a file that the settings name cannot be used */
     AuthenticationModule(
-            Settings all,
-            ClusterStore store,
+            ServerContext context,
             CertificateInventoryStore certificates,
             ServiceAccountTokenAuthenticator accounts,
-            Clock clock,
-            Executor executor)
+            List<String> accountIssuers)
             throws IOException {
-        Path pki = all.dataDir().resolve("pki");
-        this.settings = all.login();
-        this.seal = new SessionCipher(pki.resolve("sa.key"));
-        this.masters = MasterCertificateVerifier.load(pki.resolve("masters-ca.crt"));
+        Clock clock = context.clock();
+        Executor executor = context.executor();
+        this.settings = context.settings().login();
+        this.seal = new SessionCipher(context.pki().resolve("sa.key"));
+        this.masters = MasterCertificateVerifier.load(context.pki().resolve("masters-ca.crt"));
         this.revocations = new RevocationCheck(certificates, masters);
+
         Optional<OidcProviderClient> provider = settings.oidc().on()
                 ? Optional.of(new OidcProviderClient(settings.oidc(), executor))
                 : Optional.empty();
-        this.idTokens = provider.map(it -> new IdTokenAuthenticator(it, clock, executor));
+        Optional<IdTokenAuthenticator> idTokens =
+                provider.map(it -> new IdTokenAuthenticator(settings.oidc(), it, clock, executor));
         this.codeFlow = provider.map(it -> new AuthorizationCodeFlow(it, idTokens.orElseThrow()));
+        idTokens.ifPresent(externalIssuers::add);
+
+        Set<String> taken = new HashSet<>(accountIssuers);
+        taken.add(settings.oidc().issuer());
+        this.config = context.settings()
+                .access()
+                .authenticationConfig()
+                .map(file -> new ReloadingConfig<>(
+                        Setting.AUTHENTICATION_CONFIG,
+                        file,
+                        content -> new AuthenticationConfiguration(content, taken, clock, executor),
+                        context.metrics(),
+                        executor));
+        config.map(ConfiguredIssuers::new).ifPresent(externalIssuers::add);
+
         List<Authenticator> ways = new ArrayList<>(List.of(
                 revocations,
                 new ForwardedCallerAuthenticator(masters, clock),
                 new ClientCertificateAuthenticator(clock),
-                new BootstrapTokenAuthenticator(store, clock)));
-        idTokens.ifPresent(ways::add);
+                new BootstrapTokenAuthenticator(context.store(), clock)));
+        ways.addAll(externalIssuers);
         // last, for it refuses all tokens but its own
         ways.add(accounts);
-        this.authentication = new AuthenticatorChain(ways);
+        this.authentication = config.map(file ->
+                        new AuthenticatorChain(ways, path -> file.current().allowsAnonymous(path)))
+                .orElseGet(() -> new AuthenticatorChain(ways));
+    }
+
+    private record ConfiguredIssuers(ReloadingConfig<AuthenticationConfiguration> file) implements Authenticator {
+        @Override
+        public Optional<UserInfo> authenticate(Credentials credentials) {
+            return file.current().authenticate(credentials);
+        }
+
+        @Override
+        public boolean mayWait(Credentials credentials) {
+            return file.current().mayWait(credentials);
+        }
     }
 
     AuthenticatorChain authentication() {
@@ -78,9 +112,11 @@ final class AuthenticationModule {
         return masters;
     }
 
-    /** Knows nobody where there is no provider. */
+    /** Knows the tokens of all issuers outside the cluster. */
     Authenticator idTokens() {
-        return credentials -> idTokens.flatMap(tokens -> tokens.authenticate(credentials));
+        return credentials -> externalIssuers.stream()
+                .flatMap(issuer -> issuer.authenticate(credentials).stream())
+                .findFirst();
     }
 
     ConsoleBackend console(ConsoleBackend.Server server) {

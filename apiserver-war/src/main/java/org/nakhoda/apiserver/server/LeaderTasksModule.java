@@ -31,19 +31,22 @@ final class LeaderTasksModule implements AutoCloseable {
         Clock clock = context.clock();
         ScheduledExecutorService timer = context.timer();
         ExecutorService executor = context.executor();
-        this.policyStatuses = new PolicyStatusUpdater(store, context.catalogue(), self, executor);
-        this.nameConflicts = new CrdNameConflictController(store, context.catalogue(), self, executor);
-        this.addresses = registry.allocators.objects(self, clock, executor, timer);
+        this.policyStatuses = new PolicyStatusUpdater(
+                store, context.catalogue(), self, context.queue("validatingadmissionpolicy-status"));
+        this.nameConflicts = new CrdNameConflictController(
+                store, context.catalogue(), self, context.queue("crd_naming_condition_controller"));
+        this.addresses = registry.allocators.objects(self, clock, context.queue("ipaddresses"), timer);
         DefaultObjectsInitializer bootstrap =
-                new DefaultObjectsInitializer(context.api()::handle, store, context.catalogue(), context.settings());
+                new DefaultObjectsInitializer(context.internalApi(), store, context.catalogue(), context.settings());
         this.forwardedRequests = new ForwardedRequestExecutor(
                 context.api()::handleForwarded,
                 security.callers.revocations()::isRevoked,
                 new WritePathWarmUp(context.api()::handle, bootstrap));
-        KubernetesEndpointsReconciler endpoints =
-                new KubernetesEndpointsReconciler(store, self, context.settings(), executor, timer);
-        BootstrapTokenCleaner expired = new BootstrapTokenCleaner(store, self, clock, executor, timer);
-        EventCleaner oldEvents = new EventCleaner(store, clock, executor, timer);
+        KubernetesEndpointsReconciler endpoints = new KubernetesEndpointsReconciler(
+                store, self, context.settings(), context.queue("kubernetes_service_endpoints"), timer);
+        BootstrapTokenCleaner expired =
+                new BootstrapTokenCleaner(store, self, clock, context.queue("token_cleaner"), timer);
+        EventCleaner oldEvents = new EventCleaner(store, clock, context.queue("event_cleaner"), timer);
         MasterEventRecorder events = new MasterEventRecorder(store, self, clock, executor, timer);
         events.listen();
         this.tasks = new LeaderTasks(

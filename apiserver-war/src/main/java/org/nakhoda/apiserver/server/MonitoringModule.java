@@ -1,6 +1,7 @@
 package org.nakhoda.apiserver.server;
 
 import java.util.function.BooleanSupplier;
+import org.nakhoda.apiserver.extension.aggregation.ApiServiceMetrics;
 import org.nakhoda.apiserver.monitoring.metrics.HighAvailabilityMetrics;
 import org.nakhoda.apiserver.monitoring.metrics.MetricsEndpoint;
 import org.nakhoda.apiserver.monitoring.metrics.StoreMetrics;
@@ -19,6 +20,7 @@ final class MonitoringModule {
         metrics.beforehand(new StoreMetrics(metrics.registry(), store)::refresh);
         this.masters = new HighAvailabilityMetrics(metrics.registry(), store);
         metrics.beforehand(masters::refresh);
+        metrics.beforehand(new ApiServiceMetrics(store, metrics.registry(), metrics.kubernetesMetrics())::refresh);
         this.readiness = new ReadinessCheck(store, leading);
     }
 }

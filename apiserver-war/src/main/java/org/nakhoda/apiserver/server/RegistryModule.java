@@ -11,7 +11,6 @@ import org.nakhoda.apiserver.admission.AllocatingWriteHook;
 import org.nakhoda.apiserver.admission.quota.ResourceQuotaAdmission;
 import org.nakhoda.apiserver.discovery.VersionInfo;
 import org.nakhoda.apiserver.ha.masters.MasterJoinHandler;
-import org.nakhoda.apiserver.monitoring.metrics.AdmissionMetrics;
 import org.nakhoda.apiserver.monitoring.resourcemetrics.ResourceMetricsScraper;
 import org.nakhoda.apiserver.proxy.AgentDialer;
 import org.nakhoda.apiserver.proxy.AgentReportFetcher;
@@ -43,15 +42,7 @@ final class RegistryModule implements AutoCloseable {
         Clock clock = context.clock();
         AgentDialer dialer = AgentDialer.load(context.pki(), context.executor());
         this.allocators = new ServiceAllocators(store, context.settings(), new SecureRandom());
-        this.admission = AdmissionPlugins.of(
-                context.settings(),
-                store,
-                context.catalogue(),
-                security.authorizer,
-                security.rbac,
-                new AdmissionMetrics(context.meters()),
-                clock,
-                context.executor());
+        this.admission = AdmissionPlugins.of(context, security.authorizer, security.rbac);
         this.usage = new ResourceMetricsScraper(
                 store, new AgentReportFetcher(store, dialer)::read, clock, context.executor(), context.timer());
         this.registry = new Registry(
@@ -69,7 +60,9 @@ final class RegistryModule implements AutoCloseable {
     /** Quota is the last check that may reject a write, and precedes the allocations that would then have to be undone. */
     private List<AllocatingWriteHook> writeHooks(ServerContext context, SecurityModule security) {
         List<AllocatingWriteHook> hooks = new ArrayList<>();
-        hooks.add(new ResourceQuotaAdmission(context.store(), context.catalogue(), context.clock()));
+        if (!context.settings().access().disabledPlugins().contains(ResourceQuotaAdmission.NAME)) {
+            hooks.add(new ResourceQuotaAdmission(context.store(), context.catalogue(), context.clock()));
+        }
         hooks.addAll(allocators.hooks());
         hooks.add(new RevocationWriteHook(security.certificates, context.clock()));
         hooks.add(new IssuedCertificateRecorder(security.certificates, security.inventory::recorded, context.clock()));
@@ -80,7 +73,8 @@ final class RegistryModule implements AutoCloseable {
             throws IOException {
         ClusterStore store = context.store();
         Authorizer authorizer = security.authorizer;
-        TokenSigner signer = TokenSigner.load(security.issuer, context.pki().resolve("sa.key"));
+        TokenSigner signer =
+                TokenSigner.load(security.issuers.current(), context.pki().resolve("sa.key"));
         MasterJoinHandler joins = new MasterJoinHandler(
                 store, context.settings(), VersionInfo.ofThisBuild().program());
         ProxySubresourceHandler proxies = new ProxySubresourceHandler(
@@ -93,8 +87,11 @@ final class RegistryModule implements AutoCloseable {
                         new AccessReviewHandler(authorizer, security.rbac),
                         security.tokens,
                         security.callers.idTokens(),
-                        List.of(security.issuer))
-                .tokens(new TokenRequestHandler(store, signer, authorizer, context.clock()), admission)
+                        security.issuers.audiences())
+                .tokens(
+                        new TokenRequestHandler(
+                                store, signer, security.issuers.audiences(), authorizer, context.clock()),
+                        admission)
                 .masters(store, joins, security.certificates::revokeMaster)
                 .nodes(store, dialer, proxies, new ConnectRequestAdmission(admission, authorizer))
                 .usage(store, usage)

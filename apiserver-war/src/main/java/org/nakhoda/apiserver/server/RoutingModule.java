@@ -55,7 +55,7 @@ final class RoutingModule implements AutoCloseable {
         this.aggregation = new ApiServiceController(
                 store,
                 context.catalogue(),
-                context.api()::handle,
+                context.internalApi(),
                 ApiServiceController.identity(context.pki()),
                 context.executor(),
                 context.timer(),
@@ -81,7 +81,7 @@ final class RoutingModule implements AutoCloseable {
         this.filterServices = new FilterServices(
                 security.callers.revocations(),
                 security.certificateStreams,
-                new RequestMetricsObserver(new RequestMetrics(context.meters()), context.catalogue()),
+                new RequestMetricsObserver(new RequestMetrics(context.metrics()), context.catalogue(), context.clock()),
                 audit,
                 security.callers.authentication(),
                 forwarding,
@@ -107,7 +107,7 @@ final class RoutingModule implements AutoCloseable {
                 new HealthEndpoints(List.of(HealthCheck.ping()), monitoring.readiness.checks()),
                 monitoring.metrics,
                 flowControl.dumps(),
-                new IssuerDiscovery(security.issuer, security.verificationKeys),
+                new IssuerDiscovery(security.issuers, security.verificationKeys),
                 new HistoryEndpoints(store, catalogue, security.historyAuthorizer),
                 new BackupEndpoint(store, version.gitVersion()),
                 new ViewEndpoints(

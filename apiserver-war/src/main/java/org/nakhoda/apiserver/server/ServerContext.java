@@ -3,11 +3,17 @@ package org.nakhoda.apiserver.server;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
+import org.nakhoda.apiserver.bootstrap.InternalApi;
 import org.nakhoda.apiserver.bootstrap.LoopbackClient;
 import org.nakhoda.apiserver.extension.customresource.LiveCatalogue;
+import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.ApiRouter;
+import org.nakhoda.client.metrics.MetricRegistry;
+import org.nakhoda.client.metrics.RestClientMetrics;
+import org.nakhoda.client.reconcile.WorkQueueMetrics;
 import org.nakhoda.config.datadir.DataDirectoryLayout;
 import org.nakhoda.config.settings.Settings;
 import org.nakhoda.db.store.ClusterStore;
@@ -25,6 +31,7 @@ record ServerContext(
         LiveCatalogue catalogue,
         ApiRouter api,
         MeterRegistry meters,
+        MetricRegistry metrics,
         Clock clock,
         ScheduledExecutorService timer,
         ExecutorService executor) {
@@ -34,6 +41,22 @@ record ServerContext(
 
     /** A client with the API server's own identity. */
     LoopbackClient loopback() {
-        return new LoopbackClient(api::handle);
+        return new LoopbackClient(internalApi());
+    }
+
+    /** The API for the server's own requests, which are counted. */
+    InternalApi internalApi() {
+        RestClientMetrics requests = new RestClientMetrics(metrics);
+        return request -> {
+            long began = System.nanoTime();
+            ApiResponse response = api.handle(request);
+            requests.observe(request.method(), RestClientMetrics.IN_PROCESS, response.status(), began);
+            return response;
+        };
+    }
+
+    /** The executor for one controller's tasks, which the {@code workqueue_*} metrics show under this name. */
+    Executor queue(String controller) {
+        return new WorkQueueMetrics(metrics).measured(controller, executor);
     }
 }

@@ -51,7 +51,8 @@ public final class StandaloneConsole implements ApiHandler, InstantSource, AutoC
         Optional<AuthorizationCodeFlow> flow = Optional.empty();
         if (settings.oidc().on()) {
             OidcProviderClient provider = new OidcProviderClient(settings.oidc(), SharedApiServer.executor());
-            IdTokenAuthenticator tokens = new IdTokenAuthenticator(provider, this, SharedApiServer.executor());
+            IdTokenAuthenticator tokens =
+                    new IdTokenAuthenticator(settings.oidc(), provider, this, SharedApiServer.executor());
             ways.add(tokens);
             flow = Optional.of(new AuthorizationCodeFlow(provider, tokens));
         }

@@ -14,6 +14,7 @@ import org.nakhoda.apiserver.testing.SharedApiServer;
 import org.nakhoda.apiserver.testing.TestClient;
 import org.nakhoda.apiserver.transport.invm.InVmControlPlane;
 import org.nakhoda.client.informer.Informers;
+import org.nakhoda.client.metrics.MetricRegistry;
 import org.nakhoda.client.reconcile.ControllerRunner;
 import org.nakhoda.client.reconcile.ReconcileObserver;
 import org.nakhoda.controllers.context.ControllerContext;
@@ -101,6 +102,7 @@ class LegacyTokenCleanupTest {
                     SharedApiServer.executor(),
                     () -> Instant.now().plus(ahead),
                     ReconcileObserver.NONE,
+                    new MetricRegistry(),
                     new ControllerManagerConfig(Optional.empty(), Optional.empty(), Optional.empty())));
             runner.start();
             informers.start();

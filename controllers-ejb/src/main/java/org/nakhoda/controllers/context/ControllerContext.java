@@ -6,6 +6,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 import org.nakhoda.client.event.EventRecorder;
 import org.nakhoda.client.informer.Informers;
+import org.nakhoda.client.metrics.MetricRegistry;
 import org.nakhoda.client.reconcile.ControllerRunner;
 import org.nakhoda.client.reconcile.ReconcileObserver;
 import org.nakhoda.client.reconcile.Reconciler;
@@ -21,6 +22,7 @@ public record ControllerContext(
         Executor executor,
         InstantSource clock,
         ReconcileObserver observer,
+        MetricRegistry metrics,
         ControllerManagerConfig config) {
 
     /** @param account the controller's service account in kube-system, such as {@code deployment-controller} */

@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.CronJobStatusBuilder;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.prometheus.metrics.core.metrics.Histogram;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,6 +23,8 @@ import org.nakhoda.client.event.EventRecorder;
 import org.nakhoda.client.informer.Lister;
 import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.meta.Timestamps;
+import org.nakhoda.client.metrics.Buckets;
+import org.nakhoda.client.metrics.MetricRegistry;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.ControllerRunner;
 import org.nakhoda.client.reconcile.KeySource;
@@ -48,6 +51,7 @@ public final class CronJobController implements Reconciler<ObjectName> {
     private final Lister<Job> jobs;
     private final KubernetesClient client;
     private final EventRecorder events;
+    private final Histogram creationSkew;
     private final InstantSource clock;
     private final StatusExpectations statuses = new StatusExpectations();
 
@@ -56,7 +60,12 @@ public final class CronJobController implements Reconciler<ObjectName> {
             Lister<Job> jobs,
             KubernetesClient client,
             EventRecorder events,
+            MetricRegistry metrics,
             InstantSource clock) {
+        this.creationSkew = metrics.histogram(
+                "cronjob_controller_job_creation_skew_duration_seconds",
+                "Time from a CronJob's scheduled time to the creation of its Job, in seconds.",
+                Buckets.exponential(1, 2, 10));
         this.cronJobs = cronJobs;
         this.jobs = jobs;
         this.client = client;
@@ -70,7 +79,13 @@ public final class CronJobController implements Reconciler<ObjectName> {
         KubernetesClient client = context.clientFor(ACCOUNT);
         return context.runner(
                         "cronjob",
-                        new CronJobController(cronJobs, jobs, client, context.events(client, ACCOUNT), context.clock()))
+                        new CronJobController(
+                                cronJobs,
+                                jobs,
+                                client,
+                                context.events(client, ACCOUNT),
+                                context.metrics(),
+                                context.clock()))
                 .fedBy(KeySource.of(cronJobs))
                 .fedBy(KeySource.of(jobs, job -> PodOwnerLookup.controllerName(job, "CronJob").stream()))
                 .build();
@@ -209,6 +224,8 @@ public final class CronJobController implements Reconciler<ObjectName> {
                 .map(JobsOfCronJob::reference)
                 .ifPresent(run -> {
                     active.add(run);
+                    creationSkew.observe(
+                            Duration.between(time.toInstant(), clock.instant()).toMillis() / 1000.0);
                     next.withLastScheduleTime(Timestamps.time(time.toInstant()));
                 });
         return next.withActive(active).build();

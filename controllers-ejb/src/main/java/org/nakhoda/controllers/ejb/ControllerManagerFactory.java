@@ -6,12 +6,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.nakhoda.client.component.ComponentContext;
+import org.nakhoda.client.component.ControlPlaneComponentType;
 import org.nakhoda.client.connect.ClientConfiguration;
-import org.nakhoda.client.reconcile.ReconcileObserver;
+import org.nakhoda.client.reconcile.WorkQueueMetrics;
 import org.nakhoda.config.settings.Settings;
 import org.nakhoda.controllers.ControllerManager;
 import org.nakhoda.controllers.context.ClusterCa;
@@ -50,7 +51,7 @@ public final class ControllerManagerFactory {
                 context.controlPlane(),
                 context.executor(),
                 InstantSource.system(),
-                ReconcileObserver.NONE,
+                new WorkQueueMetrics(context.controlPlane().metrics(ControlPlaneComponentType.CONTROLLERS.component())),
                 config,
                 context.embeddedComponentsDisabled());
     }
@@ -59,14 +60,17 @@ public final class ControllerManagerFactory {
         return settings.balancerAddresses()
                 .map(pool -> new LoadBalancerConfig(
                         pool,
-                        Set.copyOf(List.of(
-                                SSH_PORT,
-                                PROXY_HEALTH_PORT,
-                                settings.apiPort(),
-                                settings.kubeletPort(),
-                                settings.masterPorts().peer(),
-                                settings.masterPorts().raft(),
-                                settings.masterPorts().database()))));
+                        Stream.concat(
+                                        Stream.of(
+                                                SSH_PORT,
+                                                PROXY_HEALTH_PORT,
+                                                settings.apiPort(),
+                                                settings.kubeletPort(),
+                                                settings.masterPorts().peer(),
+                                                settings.masterPorts().raft(),
+                                                settings.masterPorts().database()),
+                                        settings.metrics().exposedPorts().stream())
+                                .collect(Collectors.toUnmodifiableSet())));
     }
 
     /** Only a master's process may sign with the cluster CA. */

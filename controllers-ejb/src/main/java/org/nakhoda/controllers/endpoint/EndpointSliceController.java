@@ -82,13 +82,12 @@ public final class EndpointSliceController implements Reconciler<ObjectName> {
                     .filter(slice -> family.equals(slice.getAddressType()))
                     .toList();
             surplus.removeAll(ofFamily);
-            writer.carryOut(
-                    key,
-                    EndpointSlicePlan.of(
-                            ofFamily,
-                            endpoints(service, selected, family.equals("IPv6")),
-                            labels(service),
-                            ports -> fresh(service, family)));
+            EndpointSlicePlan plan = EndpointSlicePlan.of(
+                    ofFamily,
+                    endpoints(service, selected, family.equals("IPv6")),
+                    labels(service),
+                    ports -> fresh(service, family));
+            writer.carryOut(key, TriggerTime.annotate(plan, ofFamily, selected));
         }
         writer.delete(surplus);
         writer.delete(writer.strays(key, service));

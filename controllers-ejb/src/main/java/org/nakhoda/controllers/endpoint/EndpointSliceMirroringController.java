@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.nakhoda.api.builtin.NetworkExcerpts;
 import org.nakhoda.api.validation.AddressValidation;
 import org.nakhoda.client.event.EventRecorder;
 import org.nakhoda.client.informer.Informer;
@@ -42,8 +43,8 @@ public final class EndpointSliceMirroringController implements Reconciler<Object
     private static final String SKIP = "endpointslice.kubernetes.io/skip-mirror";
     private static final String LEADER = "control-plane.alpha.kubernetes.io/leader";
     private static final int MOST_ADDRESSES = 1000;
-    private static final Set<String> OWN_ANNOTATIONS = Set.of(
-            "endpoints.kubernetes.io/last-change-trigger-time", "kubectl.kubernetes.io/last-applied-configuration");
+    private static final Set<String> OWN_ANNOTATIONS =
+            Set.of(NetworkExcerpts.TRIGGER_TIME, "kubectl.kubernetes.io/last-applied-configuration");
 
     private final Lister<Endpoints> endpoints;
     private final Lister<Service> services;

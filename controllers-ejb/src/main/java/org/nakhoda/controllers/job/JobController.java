@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.nakhoda.client.event.EventRecorder;
 import org.nakhoda.client.informer.Informer;
@@ -61,6 +62,7 @@ public final class JobController implements Reconciler<ObjectName> {
     private final Set<String> released;
     private final JobFailureBackoff setbacks = new JobFailureBackoff();
     private final StatusExpectations statuses = new StatusExpectations();
+    private final JobMetrics metrics;
     private final InstantSource clock;
 
     /** @param released uids of pods whose finalizer has been removed though the cache may not show it yet */
@@ -71,7 +73,9 @@ public final class JobController implements Reconciler<ObjectName> {
             EventRecorder events,
             PodControlWithExpectations writes,
             Set<String> released,
+            JobMetrics metrics,
             InstantSource clock) {
+        this.metrics = metrics;
         this.jobs = jobs;
         this.pods = pods;
         this.client = client;
@@ -90,7 +94,17 @@ public final class JobController implements Reconciler<ObjectName> {
         pods.onChange(change -> observe(change, released));
         KubernetesClient client = context.clientFor(ACCOUNT);
         EventRecorder events = context.events(client, ACCOUNT);
-        return context.runner("job", new JobController(jobs, pods, client, events, writes, released, context.clock()))
+        return context.runner(
+                        "job",
+                        new JobController(
+                                jobs,
+                                pods,
+                                client,
+                                events,
+                                writes,
+                                released,
+                                new JobMetrics(context.metrics()),
+                                context.clock()))
                 .fedBy(KeySource.of(jobs))
                 .fedBy(KeySource.of(pods, PodOwnerLookup.keys("Job", jobs, job -> job.getSpec()
                         .getSelector())))
@@ -122,7 +136,13 @@ public final class JobController implements Reconciler<ObjectName> {
             return Result.done();
         }
         boolean settled = statuses.areSeenIn(job) && (writes.areSeen(key) || OwnerReferences.isTerminating(job));
-        return settled ? sync(key, started(job), claim(job)) : Result.done();
+        return metrics.timed(job, action -> {
+            if (settled) {
+                return sync(key, started(job), claim(job), action);
+            }
+            action.accept(JobMetrics.Action.RECONCILING);
+            return Result.done();
+        });
     }
 
     /** The Job's pods. One that it adopts is counted like those that it has made. */
@@ -177,7 +197,7 @@ public final class JobController implements Reconciler<ObjectName> {
                 .build();
     }
 
-    private Result sync(ObjectName key, Job job, List<Pod> all) {
+    private Result sync(ObjectName key, Job job, List<Pod> all, Consumer<JobMetrics.Action> action) {
         Instant now = clock.instant();
         List<Pod> active = all.stream().filter(PodStatusAccessors::isActive).toList();
         int terminating = (int) all.stream()
@@ -205,6 +225,11 @@ public final class JobController implements Reconciler<ObjectName> {
             return untilDeadline(job, now);
         }
         JobPodCountPlan plan = JobPodCountPlan.of(job, all, counters, setbacks.pause(job, all, now), now);
+        if (!plan.delete().isEmpty()) {
+            action.accept(JobMetrics.Action.PODS_DELETED);
+        } else if (plan.create() > 0) {
+            action.accept(JobMetrics.Action.PODS_CREATED);
+        }
         List<KubernetesClientException> refusals = new ArrayList<>();
         PodCounts podCounts = carryOut(key, job, active, terminating, counters, plan, refusals);
         Job told = suspended(job);
@@ -276,6 +301,7 @@ public final class JobController implements Reconciler<ObjectName> {
                 || !counted.uncountedFailed().equals(counters.uncountedFailed())) {
             Job last = writeStatus(key, noted, status(noted, counted, podCounts, end, over));
             if (over) {
+                metrics.finished(last, end.get());
                 tell(last, end.get());
             }
         }
@@ -362,6 +388,7 @@ public final class JobController implements Reconciler<ObjectName> {
         Job result =
                 client.resource(new JobBuilder(job).withStatus(status).build()).updateStatus();
         statuses.wrote(result);
+        metrics.statusWritten(job, status);
         return result;
     }
 

@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.api.model.Taint;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.prometheus.metrics.core.metrics.Counter;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,6 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.nakhoda.client.event.EventRecorder;
 import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.informer.InformerEvent;
@@ -59,6 +61,7 @@ public final class NodeLifecycleController implements Reconciler<ObjectName> {
     private final Informer<Pod> pods;
     private final KubernetesClient client;
     private final EventRecorder events;
+    private final Counter evictions;
     private final InstantSource clock;
     private final ControllerRunner<ObjectName> runner;
 
@@ -72,6 +75,8 @@ public final class NodeLifecycleController implements Reconciler<ObjectName> {
         this.client = context.clientFor("node-controller");
         this.events = context.events(client, "node-controller");
         this.clock = context.clock();
+        this.evictions = context.metrics()
+                .counter("node_collector_evictions_total", "Number of nodes whose pods were evicted.", "zone");
         leases.onChange(this::leaseChanged);
         this.runner = context.runner("node-lifecycle", this)
                 .fedBy(KeySource.of(nodes))
@@ -178,8 +183,20 @@ public final class NodeLifecycleController implements Reconciler<ObjectName> {
                             .endSpec()
                             .build())
                     .update();
+            if (mayEvict && !hasNoExecuteTaint(before)) {
+                evictions.labelValues(zone(node)).inc();
+            }
         }
         return Duration.ofSeconds(ready || mayEvict ? 40 : 10);
+    }
+
+    private static boolean hasNoExecuteTaint(List<Taint> taints) {
+        return Stream.of(NodeConditionAndTaintPlan.NOT_READY, NodeConditionAndTaintPlan.UNREACHABLE)
+                .anyMatch(key -> NodeConditionAndTaintPlan.has(taints, key, NodeConditionAndTaintPlan.NO_EXECUTE));
+    }
+
+    private static String zone(Node node) {
+        return node.getMetadata().getLabels().getOrDefault("topology.kubernetes.io/zone", "");
     }
 
     private boolean claimEviction(List<Taint> taints, List<NodeCondition> conditions, Instant now) {

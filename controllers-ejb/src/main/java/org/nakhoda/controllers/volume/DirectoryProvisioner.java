@@ -19,7 +19,7 @@ import org.nakhoda.client.volume.VolumeMatcher;
  * pods that use the volume come to that node; the size is not enforced.
  */
 final class DirectoryProvisioner {
-    static final String PROVISIONER = "nakhoda.org/node-directory";
+    static final String PROVISIONER = DirectoryVolumeConventions.PROVISIONER;
 
     /** Keeps the volume's object until the node has removed the directory. */
     static final String FINALIZER = "nakhoda.org/node-directory";

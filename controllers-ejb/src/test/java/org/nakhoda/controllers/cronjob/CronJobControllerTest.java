@@ -16,6 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.client.event.EventRecorder;
 import org.nakhoda.client.meta.OwnerReferences;
+import org.nakhoda.client.metrics.MetricRegistry;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.controllers.autoscaling.FakeCache;
 import org.nakhoda.controllers.autoscaling.StubApiServer;
@@ -39,6 +40,7 @@ class CronJobControllerTest {
             new FakeCache<>(jobs),
             client,
             new EventRecorder(client, "cronjob-controller", "", Runnable::run, () -> NOW),
+            new MetricRegistry(),
             () -> NOW);
 
     private CronJobBuilder hourly(String policy) {

@@ -85,6 +85,30 @@ class EndpointSliceControllerTest {
     }
 
     @Test
+    void aSliceHasTheTimeAtWhichItsPodBecameReadyUntilAnotherChangeIsWritten() {
+        ServiceBuilder service = web().withNewSpec().addToSelector("app", "web").endSpec();
+        api.put(service.build());
+        api.put(at("new", "10.244.0.2"));
+        api.start(EndpointSliceController.runner(api.context()));
+        api.catchUp();
+        assertThat(annotations()).containsExactly(PodFixtures.NOON.toString());
+
+        api.put(service.editMetadata()
+                .addToLabels("tier", "front")
+                .endMetadata()
+                .build());
+        api.catchUp();
+        assertThat(annotations()).isEmpty();
+    }
+
+    private List<String> annotations() {
+        return api.all("/apis/discovery.k8s.io/v1/endpointslices").stream()
+                .flatMap(slice -> slice.at("/metadata/annotations").valueStream())
+                .map(JsonNode::asString)
+                .toList();
+    }
+
+    @Test
     void aServiceOfBothFamiliesHasASliceOfEachWithThePodsThatHaveSuchAnAddress() {
         api.put(web().withNewSpec()
                 .withClusterIP("None")

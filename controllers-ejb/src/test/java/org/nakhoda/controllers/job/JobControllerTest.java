@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.nakhoda.client.event.EventRecorder;
 import org.nakhoda.client.informer.Informers;
 import org.nakhoda.client.meta.OwnerReferences;
+import org.nakhoda.client.metrics.MetricRegistry;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.controllers.autoscaling.FakeCache;
@@ -36,6 +37,7 @@ class JobControllerTest {
     private final KubernetesClient client = api.client();
     private final List<Job> jobs = new ArrayList<>();
     private final List<Pod> pods = new ArrayList<>();
+    private final MetricRegistry metrics = new MetricRegistry();
     private final JobController controller = new JobController(
             new FakeCache<>(jobs),
             new FakeCache<>(pods),
@@ -43,6 +45,7 @@ class JobControllerTest {
             new EventRecorder(client, "job-controller", "", Runnable::run, () -> NOON),
             new PodControlWithExpectations(new Informers(client, Runnable::run).of(Pod.class), "Job", () -> NOON),
             ConcurrentHashMap.newKeySet(),
+            new JobMetrics(metrics),
             () -> NOON);
 
     private static JobBuilder job() {
@@ -169,6 +172,10 @@ class JobControllerTest {
 
         assertThat(lastStatus().getSucceeded()).isEqualTo(1);
         assertThat(lastStatus().getActive()).isZero();
+        assertThat(metrics.scrape())
+                .contains(
+                        "job_controller_job_pods_finished_total{completion_mode=\"NonIndexed\",result=\"succeeded\"} 1.0",
+                        "job_controller_job_syncs_total{action=\"pods_created\",completion_mode=\"NonIndexed\",result=\"error\"} 1.0");
     }
 
     @Test

@@ -24,6 +24,7 @@ class NodeLifecycleControllerTest {
                 context.executor(),
                 () -> now,
                 context.observer(),
+                context.metrics(),
                 context.config());
     }
 

@@ -23,6 +23,8 @@ public final class OperationMetrics {
         RELIST,
         /** From the beginning of one to that of the next. */
         RELIST_INTERVAL,
+        /** A change of a pod's cgroup. */
+        CGROUP,
         EVICTION
     }
 
@@ -37,7 +39,7 @@ public final class OperationMetrics {
                 DurationHistogram.between(
                         0.5, 1, 2, 3, 4, 5, 6, 8, 10, 20, 30, 45, 60, 120, 180, 240, 300, 360, 480, 600, 900, 1200,
                         1800, 2700, 3600);
-            case POD_TURN, RELIST, RELIST_INTERVAL -> DurationHistogram.USUAL;
+            case POD_TURN, CGROUP, RELIST, RELIST_INTERVAL -> DurationHistogram.USUAL;
             case RUNTIME_FAILURE, EVICTION -> DurationHistogram.between();
         };
     }

@@ -36,6 +36,7 @@ public final class NodeCertificateManager implements AutoCloseable {
     private final CertificateRequestWithKey.Requests requests;
     private final InstantSource clock;
     private final Map<NodeCertificateType, X509Certificate> inUse = new ConcurrentHashMap<>();
+    private final Map<NodeCertificateType, Long> failures = new ConcurrentHashMap<>();
     private final Thread loop = new Thread(this::run, "certificates");
     private volatile boolean closed;
 
@@ -70,6 +71,7 @@ public final class NodeCertificateManager implements AutoCloseable {
         this.all = List.copyOf(all);
         this.requests = requests;
         this.clock = clock;
+        all.forEach(kept -> failures.put(kept.kind(), 0L));
         loop.setDaemon(true);
     }
 
@@ -84,6 +86,11 @@ public final class NodeCertificateManager implements AutoCloseable {
         inUse.forEach(
                 (kind, certificate) -> ends.put(kind, certificate.getNotAfter().toInstant()));
         return ends;
+    }
+
+    /** How often a renewal has failed. */
+    public Map<NodeCertificateType, Long> failures() {
+        return Map.copyOf(failures);
     }
 
     private void run() {
@@ -122,6 +129,7 @@ public final class NodeCertificateManager implements AutoCloseable {
             LOG.info("Obtained a new certificate {}", kept.files().certificate());
             return true;
         } catch (IOException | GeneralSecurityException | CertificateDeniedException e) {
+            failures.merge(kept.kind(), 1L, Long::sum);
             if (!closed) {
                 LOG.warn(
                         "Failed to renew the certificate {}, retrying: {}",

@@ -191,6 +191,10 @@ public final class CsiVolumeManager implements NodeResourceManager, CsiMountedVo
             }
         }
         for (VolumeDevice device : container.getVolumeDevices()) {
+            if (config.getDevicesList().stream()
+                    .anyMatch(added -> added.getContainerPath().equals(device.getDevicePath()))) {
+                continue; // a local volume
+            }
             VolumePublication.Subject subject = published(pod, device.getName())
                     .map(VolumePublication::subject)
                     .filter(VolumePublication.Subject::block)

@@ -4,18 +4,25 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import org.nakhoda.api.networking.KubeDnsEndpointSlice;
 import org.nakhoda.api.retry.Backoff;
 import org.nakhoda.api.retry.RetryDelays;
+import org.nakhoda.client.metrics.MetricRegistry;
+import org.nakhoda.client.metrics.ProcessMetrics;
 import org.nakhoda.config.datadir.DataDirectoryLayout;
 import org.nakhoda.config.datadir.PrivateFiles;
 import org.nakhoda.config.settings.DnsSettings;
+import org.nakhoda.config.settings.MetricsSettings;
 import org.nakhoda.config.settings.Settings;
 import org.nakhoda.host.datadir.DnsFiles;
 import org.nakhoda.host.process.ProcessRef;
+import org.nakhoda.node.http.MetricsServer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,6 +49,7 @@ public final class DnsProcess implements AutoCloseable {
 
     private List<InetSocketAddress> addresses = List.of();
     private List<Object> readVersion = List.of();
+    private List<Object> remoteVersion = List.of();
     private boolean listening;
     private String lastError = "";
 
@@ -59,7 +67,16 @@ public final class DnsProcess implements AutoCloseable {
         ProcessRef self = ProcessRef.of(ProcessHandle.current().pid()).orElseThrow();
         DnsFiles files = DnsFiles.of(new DataDirectoryLayout(settings.dataDir()));
         try (DnsProcess process = new DnsProcess(files, settings.dns(), DnsSettings.PORT, self)) {
-            process.serve();
+            MetricRegistry metrics = process.server.metrics();
+            ProcessMetrics.register(metrics);
+            Optional<MetricsServer> metricsServer = settings.metrics()
+                    .nodeAddress()
+                    .map(address -> new MetricsServer(address, MetricsSettings.DNS_PORT, metrics::scrape));
+            try {
+                process.serve();
+            } finally {
+                metricsServer.ifPresent(MetricsServer::close);
+            }
         }
     }
 
@@ -116,8 +133,7 @@ public final class DnsProcess implements AutoCloseable {
     /** Serves what the file says now. If it is missing or unreadable, the previous zone stays. */
     void refresh() throws IOException {
         try {
-            BasicFileAttributes file = Files.readAttributes(files.zone(), BasicFileAttributes.class);
-            List<Object> version = List.of(file.fileKey(), file.lastModifiedTime());
+            List<Object> version = version(files.zone());
             if (!version.equals(readVersion)) {
                 ZoneSnapshot snapshot = ZoneSnapshot.read(files.zone());
                 zone = snapshot.zone();
@@ -135,6 +151,23 @@ public final class DnsProcess implements AutoCloseable {
             listening = true;
             LOG.info("Process {} serves cluster DNS at {}", self.pid(), addresses);
         }
+        refreshRemoteClients();
+    }
+
+    private void refreshRemoteClients() throws IOException {
+        Path file = RemoteClients.file(files);
+        List<Object> version = Files.exists(file) ? version(file) : List.of();
+        if (!version.equals(remoteVersion)) {
+            server.serveRemote(
+                    version.isEmpty() ? Optional.empty() : Optional.of(RemoteClients.read(files)),
+                    KubeDnsEndpointSlice.REMOTE_PORT);
+            remoteVersion = version;
+        }
+    }
+
+    private static List<Object> version(Path file) throws IOException {
+        BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
+        return List.of(attributes.fileKey(), attributes.lastModifiedTime());
     }
 
     @Override

@@ -1,11 +1,13 @@
 package org.nakhoda.node.dns;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
@@ -17,16 +19,21 @@ import io.netty.channel.epoll.EpollDatagramChannel;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.socket.DatagramPacket;
+import io.netty.channel.socket.SocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.nakhoda.api.net.IpAddress;
+import org.nakhoda.client.metrics.MetricRegistry;
 import org.nakhoda.config.settings.DnsSettings;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,6 +57,11 @@ final class DnsServer implements AutoCloseable {
 
     /** Changed under the lock. */
     private final Map<InetSocketAddress, List<Channel>> listeners = new ConcurrentHashMap<>();
+
+    private volatile Optional<RemoteClients> remoteClients = Optional.empty();
+
+    @GuardedBy("lock")
+    private List<Channel> remoteListeners = List.of();
 
     /** It listens nowhere until {@link #listenAt} is called. */
     DnsServer(Supplier<Zone> zone, DnsSettings settings) {
@@ -86,14 +98,35 @@ final class DnsServer implements AutoCloseable {
             }
             for (InetSocketAddress address : addresses) {
                 if (!listeners.containsKey(address)) {
-                    listeners.put(address, bind(address));
+                    listeners.put(address, bind(address, client -> true));
                 }
             }
         }
     }
 
+    /** Answers these clients at their address and this port, or stops doing so. */
+    void serveRemote(Optional<RemoteClients> clients, int port) throws IOException {
+        synchronized (lock) {
+            if (!clients.map(RemoteClients::address).equals(remoteClients.map(RemoteClients::address))) {
+                remoteListeners.forEach(channel -> channel.close().awaitUninterruptibly());
+                remoteListeners = List.of();
+            }
+            remoteClients = clients;
+            if (clients.isPresent() && remoteListeners.isEmpty()) {
+                remoteListeners = bind(
+                        new InetSocketAddress(clients.get().address().toInetAddress(), port), client -> remoteClients
+                                .filter(current -> current.allows(client))
+                                .isPresent());
+            }
+        }
+    }
+
+    MetricRegistry metrics() {
+        return resolver.metrics();
+    }
+
     /** The port is shared with processes of the same user, so that a successor can listen before this one stops. */
-    private List<Channel> bind(InetSocketAddress address) throws IOException {
+    private List<Channel> bind(InetSocketAddress address, Predicate<InetAddress> allowed) throws IOException {
         Channel udp = bound(
                 address,
                 new Bootstrap()
@@ -105,7 +138,7 @@ final class DnsServer implements AutoCloseable {
                                 ChannelOption.RECVBUF_ALLOCATOR,
                                 new FixedRecvByteBufAllocator(QueryingClient.MAX_UDP_BYTES)
                                         .maxMessagesPerRead(DATAGRAMS_PER_READ))
-                        .handler(new UdpClients())
+                        .handler(new UdpClients(allowed))
                         .bind(address));
         try {
             return List.of(
@@ -117,7 +150,17 @@ final class DnsServer implements AutoCloseable {
                                     .channel(EpollServerSocketChannel.class)
                                     .option(EpollChannelOption.SO_REUSEPORT, true)
                                     .option(ChannelOption.SO_REUSEADDR, true)
-                                    .childHandler(tcpClients)
+                                    .childHandler(new ChannelInitializer<SocketChannel>() {
+                                        @Override
+                                        protected void initChannel(SocketChannel channel) {
+                                            if (allowed.test(
+                                                    channel.remoteAddress().getAddress())) {
+                                                channel.pipeline().addLast(tcpClients);
+                                            } else {
+                                                channel.close();
+                                            }
+                                        }
+                                    })
                                     .bind(address)));
         } catch (IOException e) {
             udp.close().awaitUninterruptibly(); // or the next attempt would find the port taken
@@ -138,9 +181,18 @@ final class DnsServer implements AutoCloseable {
     }
 
     private final class UdpClients extends SimpleChannelInboundHandler<DatagramPacket> {
+        private final Predicate<InetAddress> allowed;
+
+        UdpClients(Predicate<InetAddress> allowed) {
+            this.allowed = allowed;
+        }
+
         @Override
         protected void channelRead0(ChannelHandlerContext context, DatagramPacket packet) {
             InetSocketAddress sender = packet.sender();
+            if (!allowed.test(sender.getAddress())) {
+                return;
+            }
             Query.of(ByteBufUtil.getBytes(packet.content()))
                     .ifPresent(query -> resolver.answer(query, sender.getAddress(), false, response -> {
                         if (context.channel().isWritable()) { // otherwise it is dropped, and the client asks again

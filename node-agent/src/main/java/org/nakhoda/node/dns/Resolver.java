@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.nakhoda.client.metrics.MetricRegistry;
 import org.nakhoda.config.settings.DnsSettings;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,6 +30,8 @@ final class Resolver {
     private static final long CACHE_BYTES = 4 << 20;
 
     private final Supplier<Zone> zones;
+    private final MetricRegistry registry = new MetricRegistry();
+    private final DnsMetrics metrics = new DnsMetrics(registry);
     private final HostEntries hosts;
     private final ReplyCache cache;
 
@@ -76,7 +79,11 @@ final class Resolver {
             return;
         }
         QueryingClient client = QueryingClient.of(from, tcp, message);
-        Consumer<Reply> send = reply -> respond.accept(ReplyEncoder.encode(message, reply.shuffled(), client.limit()));
+        long began = System.nanoTime();
+        Consumer<Reply> send = reply -> {
+            metrics.answered(message, from, tcp, reply.rcode(), began);
+            respond.accept(ReplyEncoder.encode(message, reply.shuffled(), client.limit()));
+        };
         int rcode = check(message);
         if (rcode != Rcode.NOERROR) {
             send.accept(Reply.error(rcode));
@@ -91,6 +98,10 @@ final class Resolver {
             }
             send.accept(Reply.error(Rcode.SERVFAIL));
         }
+    }
+
+    MetricRegistry metrics() {
+        return registry;
     }
 
     private static int check(Message query) {
@@ -139,17 +150,18 @@ final class Resolver {
 
     private void forward(
             UpstreamForwarder forwarder, QueryCacheKey question, QueryingClient client, Consumer<Reply> done) {
-        cache.get(question)
-                .ifPresentOrElse(
-                        done,
-                        () -> forwarder.ask(
-                                question,
-                                client,
-                                response -> {
-                                    Reply reply = Reply.of(response);
-                                    cache.put(question, reply);
-                                    done.accept(reply);
-                                },
-                                rcode -> done.accept(Reply.error(rcode))));
+        Optional<Reply> cached = cache.get(question);
+        metrics.lookedUp(cached);
+        cached.ifPresentOrElse(
+                done,
+                () -> forwarder.ask(
+                        question,
+                        client,
+                        response -> {
+                            Reply reply = Reply.of(response);
+                            cache.put(question, reply);
+                            done.accept(reply);
+                        },
+                        rcode -> done.accept(Reply.error(rcode))));
     }
 }

@@ -52,11 +52,6 @@ public final class MachineInfo {
         return memory("SwapFree:");
     }
 
-    /** Of this process. */
-    public static long ownResidentBytes() {
-        return bytes("/proc/self/status", "VmRSS:");
-    }
-
     private static long memory(String key) {
         return bytes("/proc/meminfo", key);
     }

@@ -2,6 +2,7 @@ package org.nakhoda.node.network;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import org.nakhoda.api.net.IpRange.Family;
 import org.nakhoda.api.retry.Backoff;
 import org.nakhoda.client.event.EventRecorder;
 import org.nakhoda.client.informer.Informers;
+import org.nakhoda.client.metrics.MetricRegistry;
 import org.nakhoda.client.queue.WorkQueue;
 import org.nakhoda.client.reconcile.ControllerRunner;
 import org.nakhoda.client.reconcile.Result;
@@ -27,6 +29,7 @@ import org.nakhoda.config.settings.Settings;
 import org.nakhoda.host.datadir.DnsFiles;
 import org.nakhoda.node.balancer.LoadBalancerAnnouncer;
 import org.nakhoda.node.dns.DnsListenAddresses;
+import org.nakhoda.node.dns.RemoteClients;
 import org.nakhoda.node.dns.ZonePublisher;
 import org.nakhoda.node.dns.ZoneSource;
 import org.nakhoda.node.event.ObjectWarnings;
@@ -66,6 +69,9 @@ public final class NodeNetwork implements AutoCloseable {
     private final NetworkRepair repair = new NetworkRepair();
     private final ControllerRunner<String> runner;
     private final ZonePublisher dns;
+    private final DnsFiles dnsFiles;
+
+    private final AtomicBoolean remoteDnsClientsChanged = new AtomicBoolean();
 
     /** What the kernel's network is to be; null until the node has a pod network. */
     private Plan plan;
@@ -96,13 +102,19 @@ public final class NodeNetwork implements AutoCloseable {
                 .queue(() -> new WorkQueue<>(RETRY))
                 .build();
         this.proxy = new ServiceProxy(settings, informers, nodes, events, executor);
+        this.dnsFiles = DnsFiles.of(new DataDirectoryLayout(settings.dataDir()));
         this.dns = new ZonePublisher(
                 ZoneSource.of(settings.clusterDomain(), informers),
-                DnsFiles.of(new DataDirectoryLayout(settings.dataDir())).zone(),
+                dnsFiles.zone(),
                 new ObjectWarnings(events, "InvalidDNSRecords")::setAll);
         this.announcer = new LoadBalancerAnnouncer(settings, informers, nodes);
         nodes.onChange(change -> nodesChanged());
         informers.of(Node.class).onChange(nodes::update);
+        informers.of(EndpointSlice.class).onChange(change -> {
+            if (RemoteClients.dependOn(change.latest())) {
+                nodesChanged();
+            }
+        });
         informers.of(Service.class).onChange(change -> {
             if (DnsListenAddresses.dependOn(change.latest())) {
                 nodesChanged();
@@ -123,8 +135,14 @@ public final class NodeNetwork implements AutoCloseable {
         announcer.start();
     }
 
+    /** The service proxy's. */
+    public MetricRegistry metrics() {
+        return proxy.metrics();
+    }
+
     private void nodesChanged() {
         clusterChanged.set(true);
+        remoteDnsClientsChanged.set(true);
         runner.add(settings.nodeName());
     }
 
@@ -138,6 +156,14 @@ public final class NodeNetwork implements AutoCloseable {
         }
         if (plan != null) {
             repair.run(plan.podCidrs(), this::setUp);
+        }
+        if (plan != null && remoteDnsClientsChanged.getAndSet(false)) {
+            try {
+                RemoteClients.write(dnsFiles, RemoteClients.of(settings, informers.of(EndpointSlice.class), nodes));
+            } catch (IOException e) {
+                remoteDnsClientsChanged.set(true);
+                throw e;
+            }
         }
     }
 

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.nakhoda.node.activity.OperationMetrics;
 import org.nakhoda.node.cri.CriException;
 import org.nakhoda.node.runtime.PodIdentity;
 import org.nakhoda.node.runtime.PodRuntimeState;
@@ -166,7 +167,9 @@ final class PodTeardown {
 
     /** Gives back what a pod had of which no container runs. Its folder goes after its control group: by the folder a later agent finds the group. */
     private void release(String uid) throws IOException {
+        long began = System.nanoTime();
         services.cgroups().removeByForce(uid);
+        services.activity().ended(OperationMetrics.Kind.CGROUP, "destroy", began);
         services.volumes().remove(uid);
         services.equipment().release(uid);
     }

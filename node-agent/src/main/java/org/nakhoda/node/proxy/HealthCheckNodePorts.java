@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.node.firewall.Protocol;
+import org.nakhoda.node.http.UnauthenticatedHttpServer;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -22,7 +23,7 @@ final class HealthCheckNodePorts implements AutoCloseable {
 
     private final BooleanSupplier healthy;
 
-    private final LoadBalancerHealthServer server = new LoadBalancerHealthServer();
+    private final UnauthenticatedHttpServer server = new UnauthenticatedHttpServer();
 
     /** By service: ready ones of this node. Those who ask take no lock, for a server that stops waits for them. */
     private final Map<String, Integer> endpoints = new ConcurrentHashMap<>();
@@ -95,7 +96,7 @@ final class HealthCheckNodePorts implements AutoCloseable {
                 .put("namespace", service.substring(0, slash))
                 .put("name", service.substring(slash + 1));
         body.put("localEndpoints", ready).put("serviceProxyHealthy", well);
-        FullHttpResponse response = LoadBalancerHealthServer.json(ready > 0 && well, body.toString());
+        FullHttpResponse response = UnauthenticatedHttpServer.json(ready > 0 && well, body.toString());
         response.headers().setInt("X-Load-Balancing-Endpoint-Weight", ready);
         return response;
     }

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.nakhoda.api.json.Json;
+import org.nakhoda.node.http.UnauthenticatedHttpServer;
 
 /**
  * Tells load balancers of services with externalTrafficPolicy Cluster whether this node takes traffic, as kube-proxy does:
@@ -22,7 +23,7 @@ final class ProxyHealthz implements AutoCloseable {
 
     private final BooleanSupplier well;
     private final Supplier<Optional<Node>> node;
-    private final LoadBalancerHealthServer server = new LoadBalancerHealthServer();
+    private final UnauthenticatedHttpServer server = new UnauthenticatedHttpServer();
 
     /** @throws IOException if the port cannot be opened */
     ProxyHealthz(int port, BooleanSupplier well, Supplier<Optional<Node>> node) throws IOException {
@@ -40,7 +41,7 @@ final class ProxyHealthz implements AutoCloseable {
         if (uri.startsWith("/healthz")) {
             return answer(stays());
         }
-        return uri.startsWith("/livez") ? answer(true) : LoadBalancerHealthServer.empty(HttpResponseStatus.NOT_FOUND);
+        return uri.startsWith("/livez") ? answer(true) : UnauthenticatedHttpServer.empty(HttpResponseStatus.NOT_FOUND);
     }
 
     private boolean stays() {
@@ -60,7 +61,7 @@ final class ProxyHealthz implements AutoCloseable {
                 .put("healthy", healthy)
                 .put("nodeEligible", eligible)
                 .toString();
-        return LoadBalancerHealthServer.json(healthy && eligible, body);
+        return UnauthenticatedHttpServer.json(healthy && eligible, body);
     }
 
     @Override

@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.api.net.IpRange;
+import org.nakhoda.api.networking.KubeDnsEndpointSlice;
 import org.nakhoda.config.settings.Settings;
 import org.nakhoda.node.firewall.Protocol;
 
@@ -68,7 +69,10 @@ record ReservedAddresses(
                 .forEach(others::add);
         others.removeAll(own);
 
-        Set<Port> ports = new HashSet<>(Set.of(new Port(Protocol.UDP, VXLAN_PORT)));
+        Set<Port> ports = new HashSet<>(Set.of(
+                new Port(Protocol.UDP, VXLAN_PORT),
+                new Port(Protocol.UDP, KubeDnsEndpointSlice.REMOTE_PORT),
+                new Port(Protocol.TCP, KubeDnsEndpointSlice.REMOTE_PORT)));
         Settings.MasterPorts master = settings.masterPorts();
         IntStream.of(
                         SSH_PORT,
@@ -79,6 +83,7 @@ record ReservedAddresses(
                         master.raft(),
                         master.database())
                 .forEach(number -> ports.add(new Port(Protocol.TCP, number)));
+        settings.metrics().exposedPorts().forEach(number -> ports.add(new Port(Protocol.TCP, number)));
         pods.stream().flatMap(pod -> HostPorts.requested(pod).stream()).forEach(port -> Protocol.tryParse(
                         port.getProtocol())
                 .ifPresent(protocol -> ports.add(new Port(protocol, port.getHostPort()))));

@@ -11,6 +11,8 @@ import io.fabric8.kubernetes.api.model.discovery.v1.Endpoint;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -36,6 +38,7 @@ import org.nakhoda.client.event.EventRecorder;
 import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.informer.InformerEvent;
 import org.nakhoda.client.informer.Informers;
+import org.nakhoda.client.metrics.MetricRegistry;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.queue.WorkQueue;
 import org.nakhoda.client.reconcile.ControllerRunner;
@@ -72,6 +75,8 @@ public final class ServiceProxy implements AutoCloseable {
     private final Informer<Pod> pods;
     private final List<IpFamilyProxier> families;
     private final Map<Family, SavedNftTable> saved = new EnumMap<>(Family.class);
+    private final MetricRegistry registry = new MetricRegistry();
+    private final ProxyMetrics metrics = new ProxyMetrics(registry, InstantSource.system());
     private final Executor executor;
     private final UnreachableNodes silent = new UnreachableNodes();
     private final NodePinger calls;
@@ -167,6 +172,7 @@ public final class ServiceProxy implements AutoCloseable {
             note(seen -> seen.pods().add(name(change)));
         });
         slices.onChange(change -> note(seen -> {
+            change.after().ifPresent(slice -> metrics.changed(change.before(), slice));
             change.before()
                     .flatMap(ServicePortTable::serviceOf)
                     .map(ServiceProxy::name)
@@ -269,6 +275,8 @@ public final class ServiceProxy implements AutoCloseable {
             families.forEach(IpFamilyProxier::doubt);
             trustedUntil = System.nanoTime() + NftTableFingerprint.REWRITE_INTERVAL.toNanos();
         }
+        Instant began = Instant.now();
+        List<Family> used = families.stream().map(IpFamilyProxier::family).toList();
         PendingChanges changes;
         synchronized (lock) {
             changes = noted;
@@ -278,8 +286,10 @@ public final class ServiceProxy implements AutoCloseable {
             verify(changes);
             update(changes);
             failing = false;
+            metrics.synced(used, began);
         } catch (IOException | RuntimeException e) {
             failing = true;
+            metrics.failed(used);
             synchronized (lock) {
                 noted.services().addAll(changes.services());
                 noted.pods().addAll(changes.pods());
@@ -409,6 +419,10 @@ public final class ServiceProxy implements AutoCloseable {
         } catch (IOException e) {
             LOG.warn("Failed to open the health check port of Service {}: {}", name, e.getMessage());
         }
+    }
+
+    public MetricRegistry metrics() {
+        return registry;
     }
 
     private boolean behind() {

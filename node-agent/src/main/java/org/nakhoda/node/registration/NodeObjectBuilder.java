@@ -31,14 +31,15 @@ import org.nakhoda.node.spec.HugePages;
 
 /** Builds the Node object and its status. Pure but for the facts about the machine. */
 final class NodeObjectBuilder {
-    /** The Kubernetes release whose behaviour this agent has. */
-    static final String VERSION = "v1.37.0+nakhoda";
 
     /** What the scheduler and the API server ask a node for before they give it such pods. The API wants them sorted. */
     private static final List<String> FEATURES = List.of(
             "InPlacePodLevelResourcesVerticalScaling",
             "InPlacePodVerticalScalingInitContainers",
             "RestartAllContainersOnContainerExits");
+
+    private static final Taint UNINITIALIZED =
+            new Taint("NoSchedule", "node.cloudprovider.kubernetes.io/uninitialized", null, "true");
 
     private static final int MOST_IMAGES = 50;
     private static final Set<String> OWN_CONDITIONS = Stream.concat(
@@ -86,16 +87,34 @@ final class NodeObjectBuilder {
         return labels;
     }
 
+    /** Then a cloud controller manager owns the node's addresses, once it is registered. */
+    boolean hasCloudProvider() {
+        return settings.registration().externalCloudProvider();
+    }
+
+    /** Tells a cloud controller manager which addresses have to come first. */
+    Map<String, String> annotations() {
+        return hasCloudProvider()
+                ? Map.of("alpha.kubernetes.io/provided-node-ip", String.join(",", addresses))
+                : Map.of();
+    }
+
     Node node(NodeStatus status) {
         return new NodeBuilder()
                 .withNewMetadata()
                 .withName(name)
                 .withLabels(labels())
+                .withAnnotations(annotations())
                 .endMetadata()
                 .withNewSpec()
+                .withProviderID(
+                        settings.registration().providerId().isEmpty()
+                                ? null
+                                : settings.registration().providerId())
                 .withTaints(settings.registration().taints().stream()
                         .map(taint -> new Taint(taint.effect(), taint.key(), null, taint.value()))
                         .toList())
+                .addAllToTaints(hasCloudProvider() ? List.of(UNINITIALIZED) : List.of())
                 .endSpec()
                 .withStatus(status)
                 .build();
@@ -135,7 +154,7 @@ final class NodeObjectBuilder {
                 .withContainerRuntimeVersion(runtimeVersion)
                 .withKernelVersion(MachineInfo.kernel())
                 .withKubeProxyVersion("")
-                .withKubeletVersion(VERSION)
+                .withKubeletVersion(NodeRegistration.VERSION)
                 .withMachineID(MachineInfo.machineId())
                 .withOperatingSystem("linux")
                 .withOsImage(MachineInfo.osImage())

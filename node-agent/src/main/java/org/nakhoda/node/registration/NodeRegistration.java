@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -23,6 +24,7 @@ import org.nakhoda.api.json.Json;
 import org.nakhoda.api.retry.Backoff;
 import org.nakhoda.api.retry.RetryDelays;
 import org.nakhoda.client.event.EventRecorder;
+import org.nakhoda.client.meta.NodeAgents;
 import org.nakhoda.config.settings.NodeRegistrationSettings;
 import org.nakhoda.config.settings.NodeSettings;
 import org.nakhoda.node.cri.CriClient;
@@ -39,6 +41,9 @@ import tools.jackson.databind.node.ObjectNode;
  * written when it has changed, and every 5 minutes in any case.
  */
 public final class NodeRegistration implements AutoCloseable {
+    /** The Kubernetes release whose behaviour this agent has. */
+    public static final String VERSION = "v1.37.0" + NodeAgents.VERSION_SUFFIX;
+
     private static final Logger LOG = LoggerFactory.getLogger(NodeRegistration.class);
     private static final Duration LOOK = Duration.ofSeconds(10);
     private static final Duration LOOK_UNTIL_READY = Duration.ofMillis(300);
@@ -145,12 +150,24 @@ public final class NodeRegistration implements AutoCloseable {
                 && existing.getMetadata()
                         .getLabels()
                         .entrySet()
-                        .containsAll(objects.labels().entrySet());
+                        .containsAll(objects.labels().entrySet())
+                && Objects.requireNonNullElse(existing.getMetadata().getAnnotations(), Map.<String, String>of())
+                        .entrySet()
+                        .containsAll(objects.annotations().entrySet());
         if (!complete) {
             client.nodes().withName(name).edit(node -> new NodeBuilder(node)
                     .editMetadata()
                     .addToLabels(objects.labels())
+                    .addToAnnotations(objects.annotations())
                     .endMetadata()
+                    .build());
+        }
+        String providerId = room.settings.registration().providerId();
+        if (!providerId.isEmpty() && existing.getSpec().getProviderID() == null) {
+            client.nodes().withName(name).edit(node -> new NodeBuilder(node)
+                    .editSpec()
+                    .withProviderID(providerId)
+                    .endSpec()
                     .build());
         }
     }
@@ -244,9 +261,13 @@ public final class NodeRegistration implements AutoCloseable {
     private void write(NodeStatus status) {
         ObjectNode patch = Json.object();
         patch.set("status", Json.parse(client.getKubernetesSerialization().asJson(status)));
-        // they are merged by type, and a node may have two of one type
-        ((ArrayNode) patch.path("status").path("addresses"))
-                .insert(0, Json.object().put("$patch", "replace"));
+        if (objects.hasCloudProvider()) {
+            patch.withObjectProperty("status").remove("addresses");
+        } else {
+            // they are merged by type, and a node may have two of one type
+            ((ArrayNode) patch.path("status").path("addresses"))
+                    .insert(0, Json.object().put("$patch", "replace"));
+        }
         try {
             client.nodes()
                     .withName(name)

@@ -23,6 +23,7 @@ import org.nakhoda.api.pod.Requirements;
 import org.nakhoda.client.meta.ConditionAccessor;
 import org.nakhoda.client.meta.Timestamps;
 import org.nakhoda.client.pod.PodResourceRequirements;
+import org.nakhoda.node.activity.OperationMetrics;
 import org.nakhoda.node.cgroup.PodCgroupLimits;
 import org.nakhoda.node.cgroup.PodCgroups;
 import org.nakhoda.node.container.LinuxResources;
@@ -50,6 +51,7 @@ public final class PodResizer {
     private Optional<String> fault = Optional.empty();
     private PodResourceSizes granted;
     private boolean underWay;
+    private boolean hasCgroup;
 
     /** What all pods' resizes share. */
     public record Dependencies(
@@ -57,7 +59,8 @@ public final class PodResizer {
             CriClient cri,
             PodCgroups cgroups,
             LinuxResources resources,
-            PodEvents events) {}
+            PodEvents events,
+            OperationMetrics activity) {}
 
     public PodResizer(Dependencies dependencies) {
         this.dependencies = dependencies;
@@ -150,10 +153,13 @@ public final class PodResizer {
     }
 
     private void limit(Pod pod, PodCgroupLimits limits) throws IOException {
+        long began = System.nanoTime();
         dependencies.cgroups.ensure(
                 pod.getMetadata().getUid(),
                 PodResourceRequirements.of(pod.getSpec()).qosClass(),
                 dependencies.allocations.withOwnProcessors(pod).isEmpty() ? limits : limits.unthrottled());
+        dependencies.activity.ended(OperationMetrics.Kind.CGROUP, hasCgroup ? "update" : "create", began);
+        hasCgroup = true;
     }
 
     /** @return what has kept a container from its size */

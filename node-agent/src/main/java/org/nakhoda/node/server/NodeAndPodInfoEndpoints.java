@@ -13,6 +13,7 @@ import io.netty.handler.codec.http.HttpVersion;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import org.nakhoda.client.metrics.MetricRegistry;
 import org.nakhoda.node.stats.StatsEndpoints;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,7 +22,7 @@ import org.slf4j.LoggerFactory;
 public final class NodeAndPodInfoEndpoints {
     private static final Logger LOG = LoggerFactory.getLogger(NodeAndPodInfoEndpoints.class);
     private static final String PLAIN = "text/plain; charset=utf-8";
-    private static final String METRICS = "text/plain; version=0.0.4; charset=utf-8";
+    private static final String METRICS = MetricRegistry.CONTENT_TYPE;
     private static final String JSON = "application/json";
 
     private final PodLookup pods;
@@ -61,6 +62,7 @@ public final class NodeAndPodInfoEndpoints {
             case RESOURCE_METRICS -> send(channel, METRICS, stats.resources());
             case CADVISOR_METRICS -> send(channel, METRICS, stats.cadvisor());
             case PROBE_METRICS -> send(channel, METRICS, stats.probes());
+            case SLI_METRICS -> send(channel, METRICS, stats.serviceLevelIndicators());
             case SUMMARY -> send(channel, JSON, stats.summary(route.query().flag("only_cpu_and_memory")));
             default -> throw HttpErrorException.notFound("404 page not found");
         }

@@ -22,6 +22,7 @@ record ParsedAgentPath(Endpoint endpoint, List<String> segments, QueryParameters
         RESOURCE_METRICS("/metrics/resource", "metrics"),
         CADVISOR_METRICS("/metrics/cadvisor", "metrics"),
         PROBE_METRICS("/metrics/probes", "metrics"),
+        SLI_METRICS("/metrics/slis", "metrics"),
         SUMMARY("/stats/summary", "stats"),
         /** A monitor that probes for other kubelet metrics gets 404, not 401. */
         OTHER_METRICS("/metrics/.*", "metrics"),

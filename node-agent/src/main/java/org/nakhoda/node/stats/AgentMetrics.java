@@ -6,18 +6,23 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.nakhoda.client.metrics.MetricRegistry;
 import org.nakhoda.host.certificate.NodeCertificateType;
 import org.nakhoda.node.activity.DurationHistogram;
 import org.nakhoda.node.activity.OperationMetrics;
 import org.nakhoda.node.activity.OperationMetrics.Kind;
-import org.nakhoda.node.machine.MachineInfo;
 
 /**
  * What the agent tells of itself, under the names by which dashboards and alerts ask a kubelet.
  *
+ * @param registry has the metrics that the agent's other parts keep themselves
  * @param certificateEnds of those that are in use
  */
-public record AgentMetrics(OperationMetrics activity, Supplier<Map<NodeCertificateType, Instant>> certificateEnds) {
+public record AgentMetrics(
+        OperationMetrics activity,
+        MetricRegistry registry,
+        Supplier<Map<NodeCertificateType, Instant>> certificateEnds,
+        Supplier<Map<NodeCertificateType, Long>> renewalErrors) {
     private static final String OPERATION = "operation_type";
 
     void write(PrometheusText text, Instant now) {
@@ -51,17 +56,33 @@ public record AgentMetrics(OperationMetrics activity, Supplier<Map<NodeCertifica
                 "kubelet_pleg_relist_interval_seconds",
                 "Interval in seconds between relists (PLEG).",
                 Kind.RELIST_INTERVAL);
+        time(
+                text,
+                "kubelet_cgroup_manager_duration_seconds",
+                "Duration in seconds of changing a pod's cgroup.",
+                Kind.CGROUP);
         count(text.counter("kubelet_evictions", "Number of pod evictions."), Kind.EVICTION, "eviction_signal");
         certificateEnds.get().forEach((kind, end) -> text.gauge(
                         "kubelet_certificate_manager_" + (kind == NodeCertificateType.CLIENT ? "client" : "server")
                                 + "_ttl_seconds",
                         "Remaining validity of the certificate in seconds.")
                 .sample(Labels.EMPTY, Duration.between(now, end).toSeconds()));
-        text.gauge("process_resident_memory_bytes", "Resident memory of the node agent in bytes.")
-                .sample(Labels.EMPTY, MachineInfo.ownResidentBytes());
-        ProcessHandle.current().info().totalCpuDuration().ifPresent(used -> text.counter(
-                        "process_cpu_seconds_total", "CPU time used by the node agent in seconds.")
-                .sample(Labels.EMPTY, used.toMillis() / 1000.0));
+        renewalErrors.get().forEach((kind, errors) -> text.counter(
+                        kind == NodeCertificateType.CLIENT
+                                ? "kubelet_certificate_manager_client_expiration_renew_errors"
+                                : "kubelet_server_expiration_renew_errors",
+                        "Number of failed certificate renewals.")
+                .sample(Labels.EMPTY, (long) errors));
+    }
+
+    /** {@code /metrics/slis}. The agent's only health check is that it responds. */
+    static String serviceLevelIndicators(Instant started) {
+        PrometheusText text = new PrometheusText();
+        text.gauge("kubernetes_healthcheck", "1 if a health check last passed, 0 if it failed.")
+                .sample(Labels.of("name", "ping", "type", "healthz"), 1);
+        text.gauge("process_start_time_seconds", "Start time of the process, in seconds since the Unix epoch.")
+                .sample(Labels.EMPTY, started.getEpochSecond());
+        return text.toString();
     }
 
     private void count(PrometheusText.Family family, Kind kind, String label) {

@@ -20,7 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
+import org.nakhoda.client.metrics.Buckets;
 import org.nakhoda.node.activity.DurationHistogram;
 
 /**
@@ -30,8 +30,6 @@ import org.nakhoda.node.activity.DurationHistogram;
 final class PrometheusText {
     private static final PrometheusTextFormatWriter WRITER = PrometheusTextFormatWriter.create();
     private static final String TOTAL = "_total";
-    private static final Pattern WHOLE_BUCKET_BOUND = Pattern.compile("([{,]le=\"\\d+)\\.0\"");
-
     private final List<Supplier<String>> metrics = new ArrayList<>();
 
     private record Sample(double value, long timestampMillis) {}
@@ -62,7 +60,7 @@ final class PrometheusText {
             family.samples.forEach((labels, sample) -> counter.dataPoint(
                     new CounterDataPointSnapshot(Math.max(0, sample.value), labels, null, 0, sample.timestampMillis)));
             String text = format(counter.build());
-            // The library appends _total, which two of the kubelet's counters do not have.
+            // The library appends _total, which some of the kubelet's counters do not have.
             return name.endsWith(TOTAL) ? text : text.replace(name + TOTAL, name);
         });
         return family;
@@ -87,8 +85,8 @@ final class PrometheusText {
                 .classicHistogramBuckets(buckets(durations))
                 .sum(durations.seconds())
                 .build()));
-        // The kubelet writes le="10". To Prometheus 2, the library's le="10.0" is another series.
-        metrics.add(() -> WHOLE_BUCKET_BOUND.matcher(format(histogram.build())).replaceAll("$1\""));
+
+        metrics.add(() -> Buckets.withGoLabels(format(histogram.build())));
     }
 
     /** The library's buckets are not cumulative. */

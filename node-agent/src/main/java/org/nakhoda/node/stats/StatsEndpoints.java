@@ -121,7 +121,12 @@ public final class StatsEndpoints implements AutoCloseable {
                 .sample(Labels.of("node", nodeName), 1);
         sources.own.write(text, clock.instant());
         VolumeStatsMetrics.write(text, sources.pods.get(), volumes);
-        return text.toString();
+        return text + sources.own.registry().scrape();
+    }
+
+    /** {@code /metrics/slis}. */
+    public String serviceLevelIndicators() {
+        return AgentMetrics.serviceLevelIndicators(started);
     }
 
     private static boolean runs(Pod pod) {

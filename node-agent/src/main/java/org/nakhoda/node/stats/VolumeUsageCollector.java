@@ -2,6 +2,8 @@ package org.nakhoda.node.stats;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Volume;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
@@ -12,6 +14,7 @@ import java.util.function.Supplier;
 import org.nakhoda.node.volume.BoundClaim;
 import org.nakhoda.node.volume.CsiMountedVolumes;
 import org.nakhoda.node.volume.EmptyDirs;
+import org.nakhoda.node.volume.KubeletVolumePaths;
 import org.nakhoda.node.volume.PodDirectoryLayout;
 
 /**
@@ -68,7 +71,9 @@ final class VolumeUsageCollector {
         if (claim.isPresent() || volume.getCsi() != null) {
             return drivers.usage(pod, name)
                     .map(VolumeUsageCollector::disk)
-                    .or(() -> disks.holding(files.claimed(uid, name)))
+                    .or(() -> isLocalFileSystem(files.claimed(uid, name))
+                            ? disks.holding(files.claimed(uid, name))
+                            : Optional.empty())
                     .map(disk ->
                             new VolumeUsage(name, claim, disk, new DiskUsage(disk.used(), disk.usedInodes()), false));
         }
@@ -92,6 +97,16 @@ final class VolumeUsageCollector {
             return counted(name, files.memoryVolume(uid, name), false);
         }
         return Optional.empty();
+    }
+
+    /** A block volume has no file system to ask, and an NFS server that does not respond would stop the measuring of all volumes. */
+    private static boolean isLocalFileSystem(Path link) {
+        try {
+            Path target = Files.readSymbolicLink(link);
+            return !KubeletVolumePaths.isNfs(target) && Files.isDirectory(target);
+        } catch (IOException notSetUp) {
+            return false;
+        }
     }
 
     private Optional<VolumeUsage> counted(String name, Path folder, boolean ephemeral) {

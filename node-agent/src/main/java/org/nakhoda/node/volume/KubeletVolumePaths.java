@@ -24,9 +24,10 @@ public final class KubeletVolumePaths {
         SECRET,
         DOWNWARD_API,
         PROJECTED,
-        LOCAL_VOLUME;
+        LOCAL_VOLUME,
+        NFS;
 
-        /** Empty for a claim, whose plugin depends on its PersistentVolume. */
+        /** Empty for a claim, whose plugin depends on its PersistentVolume, and for NFS, which is mounted here in the first place. */
         static Optional<Plugin> of(Volume volume) {
             return Stream.of(values())
                     .filter(plugin -> plugin.source(volume) != null)
@@ -40,12 +41,16 @@ public final class KubeletVolumePaths {
                 case SECRET -> volume.getSecret();
                 case DOWNWARD_API -> volume.getDownwardAPI();
                 case PROJECTED -> volume.getProjected();
-                case LOCAL_VOLUME -> null;
+                case LOCAL_VOLUME, NFS -> null;
             };
         }
 
+        String kubeletName() {
+            return "kubernetes.io/" + name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+
         private String directory() {
-            return "kubernetes.io~" + name().toLowerCase(Locale.ROOT).replace('_', '-');
+            return kubeletName().replace('/', '~');
         }
     }
 
@@ -66,11 +71,19 @@ public final class KubeletVolumePaths {
      * @param name of the pod's volume, or of the PersistentVolume for a claim
      */
     void show(String uid, Plugin plugin, String name, Path source) throws IOException {
-        Path target = volumes(uid).resolve(plugin.directory()).resolve(PodDirectoryLayout.segment(name));
+        Path target = path(uid, plugin, name);
         if (!Files.isSameFile(Files.createDirectories(target), source)) {
             // As a slave, so that unmounting it never unmounts something in the source.
             HostCommand.run("mount", "--bind", "--make-slave", source.toString(), target.toString());
         }
+    }
+
+    Path path(String uid, Plugin plugin, String name) {
+        return volumes(uid).resolve(plugin.directory()).resolve(PodDirectoryLayout.segment(name));
+    }
+
+    public static boolean isNfs(Path volume) {
+        return volume.getParent() != null && volume.getParent().endsWith(Plugin.NFS.directory());
     }
 
     /** Unmounts, and deletes empty directories only, so that no failure can cost a volume's data. */

@@ -16,7 +16,7 @@ import org.nakhoda.node.event.PodEvents;
 import org.nakhoda.node.objects.ReferencedObjects;
 
 /**
- * Volumes that a pod has by a claim: directories of this agent, and paths of the node that an administrator chose. Where each one is
+ * Volumes that a pod has by a claim: directories of this agent, and the paths, devices and NFS exports that an administrator chose. Where each one is
  * stays written down with the pod, so that containers can start again while the API server cannot be asked.
  */
 final class LocalPersistentVolumes {
@@ -40,13 +40,24 @@ final class LocalPersistentVolumes {
         boolean setsGroup = !VolumeManager.isReadOnly(pod, volume.getName())
                 && remembered(pod, volume.getName()).isEmpty();
         PersistentVolume persistent = BoundClaim.of(pod, volume, objects, node).volume();
-        Path path = path(persistent);
-        // Kubernetes does not manage the ownership of hostPath volumes.
-        if (setsGroup && group.isPresent() && persistent.getSpec().getLocal() != null) {
+        Path path = persistent.getSpec().getNfs() == null
+                ? path(persistent)
+                : new NfsMounts(new KubeletVolumePaths(files.kubelet()))
+                        .mount(
+                                pod.getMetadata().getUid(),
+                                persistent.getMetadata().getName(),
+                                persistent.getSpec().getNfs(),
+                                persistent.getSpec().getMountOptions());
+        boolean localDirectory = persistent.getSpec().getLocal() != null && !isBlock(persistent);
+        // Kubernetes does not manage the ownership of hostPath and NFS volumes.
+        if (setsGroup && group.isPresent() && localDirectory) {
             applyGroup(pod, path, group.get());
         }
-        remember(pod, volume.getName(), path);
-        if (persistent.getSpec().getLocal() != null) {
+        if (isBlock(persistent)) {
+            createLink(files.blockDevice(pod.getMetadata().getUid(), volume.getName()), path);
+        }
+        createLink(link(pod, volume.getName()), path);
+        if (localDirectory) {
             new KubeletVolumePaths(files.kubelet())
                     .show(
                             pod.getMetadata().getUid(),
@@ -55,6 +66,10 @@ final class LocalPersistentVolumes {
                             path);
         }
         return path;
+    }
+
+    private static boolean isBlock(PersistentVolume volume) {
+        return "Block".equals(volume.getSpec().getVolumeMode());
     }
 
     private void applyGroup(Pod pod, Path path, long group) throws IOException {
@@ -71,8 +86,11 @@ final class LocalPersistentVolumes {
         if (volume.getSpec().getCsi() != null) {
             throw new VolumeException(name + " is not mounted yet");
         }
-        if ("Block".equals(volume.getSpec().getVolumeMode())) {
-            throw new VolumeException(name + " has volumeMode Block, which this node supports only with a CSI driver");
+        if (isBlock(volume)) {
+            if (volume.getSpec().getLocal() == null) {
+                throw new VolumeException(name + " has volumeMode Block, which needs a local or a CSI volume");
+            }
+            return HostPaths.resolve(volume.getSpec().getLocal().getPath(), "BlockDevice");
         }
         if (volume.getSpec().getHostPath() != null) {
             return HostPaths.resolve(
@@ -81,7 +99,7 @@ final class LocalPersistentVolumes {
         }
         if (volume.getSpec().getLocal() == null) {
             throw new VolumeException(
-                    name + " is of a type that this node does not support; it supports csi, hostPath and local");
+                    name + " is of a type that this node does not support; it supports csi, hostPath, local and nfs");
         }
         String path = volume.getSpec().getLocal().getPath();
         Optional<String> uid = DirectoryVolumeConventions.uid(path);
@@ -111,8 +129,7 @@ final class LocalPersistentVolumes {
         return directory;
     }
 
-    private void remember(Pod pod, String volume, Path path) throws IOException {
-        Path link = link(pod, volume);
+    private static void createLink(Path link, Path path) throws IOException {
         if (Files.isSymbolicLink(link) && Files.readSymbolicLink(link).equals(path)) {
             return;
         }

@@ -90,6 +90,11 @@ public record PodDirectoryLayout(Path node, Path memory, Path logs, Path persist
         return pod(uid).resolve("claimed").resolve(segment(volume));
     }
 
+    /** A link to the device of a local block volume. */
+    Path blockDevice(String uid, String volume) {
+        return pod(uid).resolve("devices").resolve(segment(volume));
+    }
+
     /** Whether a pod that has not been cleaned up has this directory by a claim. A force-deleted pod outlives its object and its claim. */
     boolean isClaimedByAPod(Path directory) throws IOException {
         for (Path pod : entries(pods())) {

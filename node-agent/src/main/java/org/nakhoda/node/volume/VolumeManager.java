@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -30,6 +31,7 @@ public final class VolumeManager {
     private final LocalPersistentVolumes claimed;
     private final CsiMountedVolumes drivers;
     private final KubeletVolumePaths layout;
+    private final VolumeMetrics metrics;
 
     /** @param node this one; empty while it is not known */
     public VolumeManager(
@@ -38,7 +40,9 @@ public final class VolumeManager {
             Supplier<Optional<Node>> node,
             CsiMountedVolumes drivers,
             PodCertificates certificates,
+            VolumeMetrics metrics,
             PodEvents events) {
+        this.metrics = metrics;
         this.certificates = certificates;
         this.drivers = drivers;
         this.files = files;
@@ -58,6 +62,7 @@ public final class VolumeManager {
             if (volume.getImage() != null) {
                 continue; // the runtime mounts it
             }
+            long began = System.nanoTime();
             try (PodWorkerHeapBudget.Lease lease = budget.lease()) {
                 Path path = prepare(pod, placement, volume, new ProjectedVolumeContent(objects, certificates, lease));
                 Optional<KubeletVolumePaths.Plugin> plugin = KubeletVolumePaths.Plugin.of(volume);
@@ -71,6 +76,13 @@ public final class VolumeManager {
             } catch (IOException | VolumeException e) {
                 throw new VolumeException(
                         "MountVolume.SetUp failed for volume \"" + volume.getName() + "\" : " + e.getMessage(), e);
+            } finally {
+                metrics.prepared(
+                        pod,
+                        volume,
+                        drivers.path(pod, volume.getName()).isPresent(),
+                        paths.containsKey(volume.getName()),
+                        began);
             }
         }
         try {
@@ -104,6 +116,9 @@ public final class VolumeManager {
         if (volume.getHostPath() != null) {
             return HostPaths.resolve(
                     volume.getHostPath().getPath(), volume.getHostPath().getType());
+        }
+        if (volume.getNfs() != null) {
+            return new NfsMounts(layout).mount(uid, volume.getName(), volume.getNfs(), List.of());
         }
         if (volume.getConfigMap() != null) {
             return written(files.volume(uid, volume.getName()), content.of(pod, volume.getConfigMap()), group);
@@ -139,7 +154,7 @@ public final class VolumeManager {
         }
         throw new VolumeException(
                 "this node supports volumes of the types emptyDir, hostPath, configMap, secret,"
-                        + " downwardAPI, projected, image, csi, ephemeral and persistentVolumeClaim (of csi, hostPath and local volumes)");
+                        + " downwardAPI, projected, image, nfs, csi, ephemeral and persistentVolumeClaim (of csi, hostPath, local and nfs volumes)");
     }
 
     private Path written(Path directory, VolumePayload payload, Optional<Long> group) throws IOException {
@@ -176,6 +191,7 @@ public final class VolumeManager {
         DirectoryTrees.delete(files.memoryOf(uid));
         DirectoryTrees.delete(files.pod(uid));
         objects.forget(uid);
+        metrics.removed(uid);
         certificates.forget(uid);
     }
 }

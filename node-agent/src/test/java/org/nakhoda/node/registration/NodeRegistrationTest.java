@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.client.event.EventRecorder;
+import org.nakhoda.config.settings.NodeSettings;
 import org.nakhoda.config.settings.Settings;
 import org.nakhoda.node.cri.CriClient;
 import org.nakhoda.node.spec.PodFixtures;
@@ -80,14 +81,17 @@ class NodeRegistrationTest {
     }
 
     private NodeRegistration registration(boolean lasting) {
+        return registration(lasting, PodFixtures.DEFAULTS);
+    }
+
+    private NodeRegistration registration(boolean lasting, NodeSettings settings) {
         InstantSource clock = InstantSource.system();
         return new NodeRegistration(
                 client,
                 cri,
                 new NodeRegistration.Address("w1", List.of("10.0.0.7", "fd00::7"), 10250, lasting),
                 "containerd://1",
-                new NodeRegistration.CapacitySources(
-                        folder, PodFixtures.DEFAULTS, () -> MachineHealth.WELL, status -> {}),
+                new NodeRegistration.CapacitySources(folder, settings, () -> MachineHealth.WELL, status -> {}),
                 new EventRecorder(client, "kubelet", "w1", executor, clock),
                 clock);
     }
@@ -104,6 +108,33 @@ class NodeRegistrationTest {
         registration.update();
 
         assertThat(patches).hasSize(2);
+    }
+
+    @Test
+    void aCloudProviderInitializesTheNodeAndOwnsItsAddresses() {
+        NodeSettings settings = Settings.of(Map.of(
+                        "data-dir",
+                        "/data",
+                        "node-name",
+                        "w1",
+                        "node-address",
+                        "10.0.0.7",
+                        "cloud-provider",
+                        "external",
+                        "provider-id",
+                        "example://17"))
+                .node();
+        Node node = new NodeObjectBuilder("w1", List.of("10.0.0.7"), 10250, "containerd://1", settings).node(null);
+        there = true;
+        registration(false, settings).update();
+
+        assertThat(node.getSpec().getProviderID()).isEqualTo("example://17");
+        assertThat(node.getSpec().getTaints())
+                .extracting(taint -> taint.getKey() + ":" + taint.getEffect())
+                .containsExactly("node.cloudprovider.kubernetes.io/uninitialized:NoSchedule");
+        assertThat(node.getMetadata().getAnnotations())
+                .containsEntry("alpha.kubernetes.io/provided-node-ip", "10.0.0.7");
+        assertThat(patches).singleElement().asString().contains("conditions").doesNotContain("addresses");
     }
 
     @Test

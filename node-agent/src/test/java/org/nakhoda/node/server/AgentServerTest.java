@@ -56,6 +56,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.api.revocation.IssuedCertificate;
 import org.nakhoda.api.revocation.Revocation;
 import org.nakhoda.api.x509.Pem;
+import org.nakhoda.client.metrics.MetricRegistry;
 import org.nakhoda.node.activity.OperationMetrics;
 import org.nakhoda.node.budget.UnauthenticatedConnectionLimit;
 import org.nakhoda.node.cgroup.CgroupStatsReader;
@@ -138,7 +139,7 @@ class AgentServerTest {
                         List::of,
                         new ProbeCounters(),
                         CsiMountedVolumes.NONE,
-                        new AgentMetrics(new OperationMetrics(), Map::of)),
+                        new AgentMetrics(new OperationMetrics(), new MetricRegistry(), Map::of, Map::of)),
                 "worker-1",
                 clock);
         PodRuntimeStateReader reader = new PodRuntimeStateReader(cri);

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.nakhoda.client.metrics.MetricRegistry;
 import org.nakhoda.client.volume.DirectoryVolumeConventions;
 import org.nakhoda.client.volume.VolumeAnnotations;
 import org.nakhoda.host.datadir.MountInfo;
@@ -181,6 +182,7 @@ class LocalPersistentVolumesTest {
                         () -> Optional.of(node("n1", Map.of())),
                         CsiMountedVolumes.NONE,
                         new PodCertificates(null, Optional::empty, PodEvents.NONE, InstantSource.system()),
+                        new VolumeMetrics(new MetricRegistry(), List::of),
                         PodEvents.NONE)
                 .prepare(pod, null);
 
@@ -202,6 +204,7 @@ class LocalPersistentVolumesTest {
                 () -> Optional.of(node("n1", Map.of())),
                 CsiMountedVolumes.NONE,
                 new PodCertificates(null, Optional::empty, PodEvents.NONE, InstantSource.system()),
+                new VolumeMetrics(new MetricRegistry(), List::of),
                 PodEvents.NONE);
         Path shown = data.resolve("node/kubelet/pods/p1/volumes");
         Path ofDriver = Files.createDirectories(shown.resolve("kubernetes.io~csi/disk/mount"));
@@ -359,6 +362,7 @@ class LocalPersistentVolumesTest {
                 Optional::empty,
                 CsiMountedVolumes.NONE,
                 new PodCertificates(null, Optional::empty, PodEvents.NONE, InstantSource.system()),
+                new VolumeMetrics(new MetricRegistry(), List::of),
                 PodEvents.NONE);
 
         assertThatThrownBy(() -> volumes.prepare(pod, null))

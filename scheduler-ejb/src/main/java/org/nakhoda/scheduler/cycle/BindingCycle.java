@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
@@ -25,19 +26,30 @@ final class BindingCycle {
     private final SchedulingQueue queue;
     private final SchedulingReporter reporter;
     private final Executor writes;
+    private final SchedulerMetrics metrics;
 
-    BindingCycle(SchedulerCache cache, SchedulingQueue queue, SchedulingReporter reporter, Executor writes) {
+    BindingCycle(
+            SchedulerCache cache,
+            SchedulingQueue queue,
+            SchedulingReporter reporter,
+            Executor writes,
+            SchedulerMetrics metrics) {
+        this.metrics = metrics;
         this.cache = cache;
         this.queue = queue;
         this.reporter = reporter;
         this.writes = writes;
     }
 
-    /** Returns when the next decision counts the pod. */
-    void begin(PodInfo pod, SchedulingDecision.Placed placed, List<BindingPlugin> plugins) {
+    /**
+     * Returns when the next decision counts the pod.
+     *
+     * @param began when the attempt began, by {@link System#nanoTime}
+     */
+    void begin(PodInfo pod, SchedulingDecision.Placed placed, List<BindingPlugin> plugins, long began) {
         // in this order: a deletion that the queue does not know of yet will find the pod in the cache
         cache.assume(pod, placed.node());
-        Binding binding = new Binding(pod, placed, plugins);
+        Binding binding = new Binding(pod, placed, plugins, began);
         if (!queue.placed(pod)) {
             cache.forget(pod.uid());
         } else if (binding.survives(() -> plugins.forEach(plugin -> plugin.reserve(pod, placed.on())))) {
@@ -50,8 +62,14 @@ final class BindingCycle {
         private final PodInfo pod;
         private final SchedulingDecision.Placed placed;
         private final List<BindingPlugin> plugins;
+        private final long began;
 
-        Binding(PodInfo pod, SchedulingDecision.Placed placed, List<BindingPlugin> plugins) {
+        /** Read before the binding, which removes the pod from the queue. */
+        private final Optional<SchedulingQueue.Attempts> attempts;
+
+        Binding(PodInfo pod, SchedulingDecision.Placed placed, List<BindingPlugin> plugins, long began) {
+            this.began = began;
+            this.attempts = queue.attempts(pod.uid());
             this.pod = pod;
             this.placed = placed;
             this.plugins = plugins;
@@ -77,6 +95,8 @@ final class BindingCycle {
             }
             plugins.forEach(plugin -> plugin.release(pod));
             LOG.debug("Bound pod {} to node {}", pod, placed.node());
+            metrics.attempted(pod, SchedulerMetrics.Result.SCHEDULED, began);
+            attempts.ifPresent(metrics::bound);
             reporter.scheduled(pod, placed);
         }
 
@@ -91,6 +111,7 @@ final class BindingCycle {
         }
 
         private void giveUp(Throwable fault) {
+            metrics.attempted(pod, SchedulerMetrics.Result.ERROR, began);
             plugins.forEach(plugin -> plugin.release(pod));
             cache.forget(pod.uid());
             queue.retry(pod);

@@ -36,6 +36,7 @@ public final class Scheduler {
     private final SchedulingReporter reporter;
     private final Preemptor disruptions;
     private final Executor writes;
+    private final SchedulerMetrics metrics;
 
     /** Where the next search begins. */
     private int position;
@@ -46,11 +47,14 @@ public final class Scheduler {
             SchedulingReporter reporter,
             Preemptor disruptions,
             Executor writes,
+            SchedulerMetrics metrics,
             InstantSource clock) {
         this.profiles = new Profiles(configuration, around);
         this.queue = new SchedulingQueue(clock, profiles, configuration.firstBackoff(), configuration.longestBackoff());
         this.sightings = new SchedulerEventHandlers(cache, queue, profiles);
-        this.bindings = new BindingCycle(cache, queue, reporter, writes);
+        this.bindings = new BindingCycle(cache, queue, reporter, writes, metrics);
+        this.metrics = metrics;
+        metrics.watch(queue);
         this.reporter = reporter;
         this.disruptions = disruptions;
         this.writes = writes;
@@ -87,6 +91,7 @@ public final class Scheduler {
     }
 
     private void schedule(PodInfo pod) {
+        long began = System.nanoTime();
         Snapshot snapshot = cache.snapshot();
         Profile profile = profiles.of(pod);
         SchedulingDecision decision;
@@ -94,13 +99,15 @@ public final class Scheduler {
             decision = profile.framework().decide(pod, snapshot, position);
         } catch (RuntimeException e) {
             LOG.warn("Failed to schedule pod {}", pod, e);
+            metrics.attempted(pod, SchedulerMetrics.Result.ERROR, began);
             queue.retry(pod);
             reporter.failed(pod, String.valueOf(e.getMessage()));
             return;
         }
+        metrics.decided(decision, began);
         if (decision instanceof SchedulingDecision.Placed placed) {
             position = (position + placed.feasible() + placed.rejections().size()) % placed.nodeCount();
-            bindings.begin(pod, placed, profile.binders());
+            bindings.begin(pod, placed, profile.binders(), began);
             if (snapshot.nominations()
                     .of(pod)
                     .filter(node -> !node.equals(placed.node()))
@@ -108,6 +115,7 @@ public final class Scheduler {
                 queue.wake(PodChanged.freed(pod));
             }
         } else {
+            metrics.attempted(pod, SchedulerMetrics.Result.UNSCHEDULABLE, began);
             refuse(pod, (SchedulingDecision.Unschedulable) decision, snapshot);
         }
     }

@@ -10,6 +10,7 @@ import java.util.function.Predicate;
 import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.client.pod.ResourceQuantities;
 import org.nakhoda.client.queue.ObjectName;
+import org.nakhoda.client.volume.DirectoryVolumeConventions;
 import org.nakhoda.client.volume.VolumeAnnotations;
 import org.nakhoda.client.volume.VolumeMatcher;
 import org.nakhoda.scheduler.snapshot.NodeInfo;
@@ -76,6 +77,10 @@ record UnboundClaim(
     }
 
     private boolean isMade(NodeInfo node) {
+        if (node.facts().stockKubelet()
+                && DirectoryVolumeConventions.PROVISIONER.equals(storageClass.getProvisioner())) {
+            return false;
+        }
         var topologies = storageClass.getAllowedTopologies();
         return !NOBODY.equals(storageClass.getProvisioner())
                 && (topologies.isEmpty()

@@ -56,6 +56,12 @@ public final class SchedulingQueue {
         BINDING
     }
 
+    /** @param first when the first attempt to schedule a pod began */
+    public record Attempts(int count, Instant first) {}
+
+    /** The pods in each of kube-scheduler's queues. */
+    public record Sizes(int active, int backoff, int unschedulable, int gated) {}
+
     private record Entry(State state, QueuedPod queued) {}
 
     private final ReentrantLock lock = new ReentrantLock();
@@ -86,6 +92,9 @@ public final class SchedulingQueue {
     /** What has happened since each attempt began that is going on. */
     @GuardedBy("lock")
     private final Map<String, List<ClusterEvent>> missed = new HashMap<>();
+
+    @GuardedBy("lock")
+    private final Map<String, Attempts> attempts = new HashMap<>();
 
     public SchedulingQueue(InstantSource clock, Rules rules, Duration firstBackoff, Duration longestBackoff) {
         this.clock = clock;
@@ -119,6 +128,7 @@ public final class SchedulingQueue {
         lock.lock();
         try {
             takeOutLocked(uid);
+            attempts.remove(uid);
         } finally {
             lock.unlock();
         }
@@ -136,6 +146,10 @@ public final class SchedulingQueue {
                 if (!from.isEmpty()) {
                     QueuedPod next = from.first();
                     moveLocked(State.TRIED, next);
+                    attempts.merge(
+                            next.uid(),
+                            new Attempts(1, now),
+                            (before, one) -> new Attempts(before.count + 1, before.first));
                     return Optional.of(next.pod());
                 }
                 if (left <= 0) {
@@ -267,6 +281,28 @@ public final class SchedulingQueue {
                     .sorted(QueuedPod.ORDER)
                     .map(QueuedPod::pod)
                     .toList();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Empty if the pod was removed, or has not been tried. */
+    public Optional<Attempts> attempts(String uid) {
+        lock.lock();
+        try {
+            return Optional.ofNullable(attempts.get(uid));
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    public Sizes sizes() {
+        lock.lock();
+        try {
+            long gated = entries.values().stream()
+                    .filter(entry -> entry.state() == State.HELD)
+                    .count();
+            return new Sizes(ready.size(), backingOff.size(), waiting.size(), (int) gated);
         } finally {
             lock.unlock();
         }

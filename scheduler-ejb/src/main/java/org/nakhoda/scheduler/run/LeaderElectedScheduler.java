@@ -8,10 +8,12 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import org.nakhoda.client.ClusterConnection;
+import org.nakhoda.client.component.ControlPlaneComponentType;
 import org.nakhoda.client.component.LeaderElectedComponent;
 import org.nakhoda.client.informer.Informers;
 import org.nakhoda.client.informer.SharedInformerSource;
 import org.nakhoda.config.scheduler.SchedulerConfiguration;
+import org.nakhoda.scheduler.cycle.SchedulerMetrics;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,6 +34,7 @@ public final class LeaderElectedScheduler implements LeaderElectedComponent {
     private final ClusterConnection controlPlane;
     private final Executor executor;
     private final Clock clock;
+    private final SchedulerMetrics metrics;
     private final Object lock = new Object();
 
     @GuardedBy("lock")
@@ -44,6 +47,8 @@ public final class LeaderElectedScheduler implements LeaderElectedComponent {
         this.controlPlane = controlPlane;
         this.executor = executor;
         this.clock = clock;
+        this.metrics =
+                new SchedulerMetrics(controlPlane.metrics(ControlPlaneComponentType.SCHEDULER.component()), clock);
     }
 
     @Override
@@ -119,7 +124,7 @@ public final class LeaderElectedScheduler implements LeaderElectedComponent {
         public void run() {
             try (KubernetesClient client = controlPlane.clientFor(USER);
                     Informers informers = new Informers(client, executor, SharedInformerSource.of(controlPlane))) {
-                instance = new SchedulerInstance(configuration, client, informers, executor, clock);
+                instance = new SchedulerInstance(configuration, client, informers, executor, metrics, clock);
                 instance.runUntil(() -> stopping);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
@@ -130,6 +135,7 @@ public final class LeaderElectedScheduler implements LeaderElectedComponent {
                     LOG.error("The scheduler failed and will be restarted", e);
                 }
             } finally {
+                metrics.stopped();
                 exited(this);
             }
         }

@@ -31,6 +31,7 @@ import org.nakhoda.scheduler.binding.InformerStorageLister;
 import org.nakhoda.scheduler.binding.VolumeClaimBinder;
 import org.nakhoda.scheduler.cycle.BoundedExecutor;
 import org.nakhoda.scheduler.cycle.Scheduler;
+import org.nakhoda.scheduler.cycle.SchedulerMetrics;
 import org.nakhoda.scheduler.cycle.SchedulingReporter;
 import org.nakhoda.scheduler.device.DeviceCache;
 import org.nakhoda.scheduler.explain.SchedulingSimulation;
@@ -69,6 +70,7 @@ final class SchedulerInstance {
             KubernetesClient client,
             Informers informers,
             Executor executor,
+            SchedulerMetrics metrics,
             InstantSource clock) {
         this.client = client;
         this.informers = informers;
@@ -93,8 +95,8 @@ final class SchedulerInstance {
                 claims,
                 new DeviceBinder(client, devices, clock),
                 new DefaultBinder(client));
-        this.scheduler =
-                new Scheduler(configuration, plugins, reporter, new ApiPreemptor(client, events, clock), writes, clock);
+        this.scheduler = new Scheduler(
+                configuration, plugins, reporter, new ApiPreemptor(client, events, clock), writes, metrics, clock);
         this.whatIfs = new WhatIfController(
                 client,
                 pods,

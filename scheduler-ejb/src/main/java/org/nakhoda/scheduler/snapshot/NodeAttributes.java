@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.nakhoda.api.quantity.ResourceList;
+import org.nakhoda.client.meta.NodeAgents;
 import org.nakhoda.client.pod.ResourceQuantities;
 
 /**
@@ -29,7 +30,8 @@ public record NodeAttributes(
         ResourceAmounts allocatable,
         long allowedPods,
         Map<String, Long> images,
-        Set<String> features) {
+        Set<String> features,
+        boolean stockKubelet) {
     public static final String HOSTNAME = "kubernetes.io/hostname";
     public static final String ZONE = "topology.kubernetes.io/zone";
 
@@ -49,11 +51,12 @@ public record NodeAttributes(
                 ResourceAmounts.of(amounts),
                 amounts.get(ResourceAmounts.PODS).value(),
                 Map.copyOf(images),
-                Set.copyOf(status.getDeclaredFeatures()));
+                Set.copyOf(status.getDeclaredFeatures()),
+                NodeAgents.runsStockKubelet(node));
     }
 
     public NodeAttributes cordoned() {
-        return new NodeAttributes(name, labels, taints, true, allocatable, allowedPods, images, features);
+        return new NodeAttributes(name, labels, taints, true, allocatable, allowedPods, images, features, stockKubelet);
     }
 
     /** A new machine of the same kind: without images, and without the taints that tell of this one's state. */
@@ -63,7 +66,8 @@ public record NodeAttributes(
         List<Taint> lasting = taints.stream()
                 .filter(taint -> !taint.getKey().startsWith("node.kubernetes.io/"))
                 .toList();
-        return new NodeAttributes(other, own, lasting, false, allocatable, allowedPods, Map.of(), features);
+        return new NodeAttributes(
+                other, own, lasting, false, allocatable, allowedPods, Map.of(), features, stockKubelet);
     }
 
     /** Empty if it is in none. */

@@ -80,6 +80,18 @@ class VolumePluginsTest {
     }
 
     @Test
+    void no_directory_volume_is_made_on_a_node_with_a_stock_kubelet() {
+        stage.removeNode("n1").node("n2", "status: {nodeInfo: {kubeletVersion: v1.37.3}}");
+        storageClass("standard", "nakhoda.org/node-directory");
+
+        assertThat(claim("data", "standard").pod("web", using("data")).why("web"))
+                .contains("didn't find available persistent volumes to bind");
+        assertThat(stage.node("n3", "status: {nodeInfo: {kubeletVersion: v1.37.0+nakhoda}}")
+                        .where("web"))
+                .isEqualTo("n3");
+    }
+
+    @Test
     void a_claim_that_waits_for_its_pod_gets_a_volume_of_the_node_or_a_new_one() {
         storageClass("by-hand", "kubernetes.io/no-provisioner");
         storageClass("standard", "nakhoda.org/node-directory");

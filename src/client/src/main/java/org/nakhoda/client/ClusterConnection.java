@@ -1,6 +1,7 @@
 package org.nakhoda.client;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
+import org.nakhoda.client.metrics.MetricRegistry;
 
 /**
  * How the scheduler and the controllers reach the cluster. Inside a master its clients talk to
@@ -19,6 +20,15 @@ public interface ClusterConnection {
      * every second. Once it is false, nothing that a component still has in flight may succeed: writes are fenced.
      */
     boolean leading();
+
+    /**
+     * Where a component registers its metrics. Only a master serves them.
+     *
+     * @param component {@code kube-scheduler} or {@code kube-controller-manager}
+     */
+    default MetricRegistry metrics(String component) {
+        return new MetricRegistry();
+    }
 
     /**
      * Whether components may look at the cluster now, so that whoever takes over knows it already. At least while it

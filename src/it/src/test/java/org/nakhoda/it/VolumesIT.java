@@ -1,9 +1,13 @@
 package org.nakhoda.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.nakhoda.it.cluster.Eventually.eventually;
 
+import java.io.IOException;
 import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.KeyPairGenerator;
 import java.security.PublicKey;
 import java.security.Signature;
@@ -17,10 +21,12 @@ import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.x509.CertificateRequest;
 import org.nakhoda.api.x509.Pem;
 import org.nakhoda.it.cluster.Kubectl;
+import org.nakhoda.it.cluster.Shell;
 import org.nakhoda.it.cluster.TestCluster;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -146,6 +152,44 @@ class VolumesIT {
                         .toString())
                 .contains("Issued");
         return certificate;
+    }
+
+    @Test
+    void a_local_block_volume_is_a_device_in_its_container(@TempDir Path folder) throws IOException {
+        Shell node = TestCluster.shared().onNode();
+        Path disk = Files.writeString(folder.resolve("disk"), "label" + " ".repeat((1 << 20) - 5));
+        Shell.Result attached = node.run("losetup", "--find", "--show", disk.toString());
+        assumeTrue(attached.exit() == 0, "needs loop devices");
+        String device = attached.out().strip();
+        try {
+            kubectl.apply("""
+                apiVersion: v1
+                kind: PersistentVolume
+                metadata: {name: %1$s}
+                spec:
+                  {storageClassName: %1$s, volumeMode: Block, accessModes: [ReadWriteOnce], capacity: {storage: 1Mi}, local: {path: %2$s},
+                   nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: Exists}]}]}}}
+                ---
+                apiVersion: v1
+                kind: PersistentVolumeClaim
+                metadata: {name: data, namespace: %1$s}
+                spec: {storageClassName: %1$s, volumeMode: Block, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}
+                ---
+                apiVersion: v1
+                kind: Pod
+                metadata: {name: db, namespace: %1$s}
+                spec:
+                  terminationGracePeriodSeconds: 1
+                  containers: [{name: main, image: %3$s, volumeDevices: [{name: data, devicePath: /dev/data}]}]
+                  volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
+                """.formatted(namespace, device, Manifests.IMAGE));
+            in("wait pod/db --for=condition=Ready --timeout=120s");
+
+            assertThat(in("exec db -- head -c 5 /dev/data")).isEqualTo("label");
+            in("delete pod/db pvc/data pv/" + namespace);
+        } finally {
+            node.run("losetup", "--detach", device);
+        }
     }
 
     @Test

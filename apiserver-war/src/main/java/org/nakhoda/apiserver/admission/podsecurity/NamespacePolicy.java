@@ -32,25 +32,29 @@ record NamespacePolicy(
         faults = List.copyOf(faults);
     }
 
-    static NamespacePolicy of(Map<String, String> labels) {
+    static NamespacePolicy of(Map<String, String> labels, NamespacePolicy defaults) {
         boolean none = true;
         for (String label : labels.keySet()) {
             none &= !label.startsWith(PREFIX);
         }
         if (none) {
-            return NONE;
+            return defaults;
         }
         List<StatusCause> faults = new ArrayList<>();
-        VersionedSecurityLevel enforce = mode(labels, "enforce", PodSecurityLevel.RESTRICTED, faults);
-        boolean readable = faults.isEmpty();
-        VersionedSecurityLevel audit = mode(labels, "audit", PodSecurityLevel.PRIVILEGED, faults);
-        VersionedSecurityLevel warn = mode(labels, "warn", PodSecurityLevel.PRIVILEGED, faults);
+        VersionedSecurityLevel enforce = mode(labels, "enforce", defaults.enforce, PodSecurityLevel.RESTRICTED, faults);
+        boolean readable = faults.isEmpty() && labels.containsKey(PREFIX + "enforce");
+        VersionedSecurityLevel audit = mode(labels, "audit", defaults.audit, PodSecurityLevel.PRIVILEGED, faults);
+        VersionedSecurityLevel warn = mode(labels, "warn", defaults.warn, PodSecurityLevel.PRIVILEGED, faults);
         return new NamespacePolicy(enforce, audit, readable ? followed(labels, "warn", warn, enforce) : warn, faults);
     }
 
     private static VersionedSecurityLevel mode(
-            Map<String, String> labels, String mode, PodSecurityLevel ifUnreadable, List<StatusCause> faults) {
-        VersionedSecurityLevel found = VersionedSecurityLevel.PRIVILEGED;
+            Map<String, String> labels,
+            String mode,
+            VersionedSecurityLevel unlabelled,
+            PodSecurityLevel ifUnreadable,
+            List<StatusCause> faults) {
+        VersionedSecurityLevel found = unlabelled;
         String level = labels.get(PREFIX + mode);
         if (level != null) {
             Optional<PodSecurityLevel> parsed = PodSecurityLevel.of(level);

@@ -53,8 +53,10 @@ public final class PodSecurity implements AdmissionPlugin {
     private static final int MOST_PODS = 3000;
 
     private final ClusterStore store;
+    private final PodSecurityConfiguration config;
 
-    public PodSecurity(ClusterStore store) {
+    public PodSecurity(ClusterStore store, PodSecurityConfiguration config) {
+        this.config = config;
         this.store = store;
     }
 
@@ -81,13 +83,22 @@ public final class PodSecurity implements AdmissionPlugin {
             checkNamespace(request);
             return;
         }
-        NamespacePolicy policy = store.get(new ResourceKey(NAMESPACES, "", request.namespace()))
-                .map(namespace -> NamespacePolicy.of(namespace.labels()))
-                .orElse(NamespacePolicy.NONE);
-        if (request.type().resource().equals(PODS)) {
+        boolean isPod = request.type().resource().equals(PODS);
+        JsonNode template = isPod
+                ? request.object()
+                : request.object().at(TEMPLATES.get(request.type().resource()));
+        Optional<String> exemption =
+                config.exemption(request.namespace(), request.user().name(), template);
+        if (exemption.isPresent()) {
+            request.context().audit().annotate(NamespacePolicy.PREFIX + "exempt", exemption.get());
+            return;
+        }
+        NamespacePolicy policy = config.policy(store.get(new ResourceKey(NAMESPACES, "", request.namespace()))
+                .map(StoredObject::labels)
+                .orElse(Map.of()));
+        if (isPod) {
             checkPod(request, policy);
         } else if (!policy.warn().checksNothing() || audits(request, policy)) {
-            JsonNode template = request.object().at(TEMPLATES.get(request.type().resource()));
             if (template.isObject()) {
                 PodUnderCheck pod = PodUnderCheck.of(template);
                 audit(request, policy, pod);
@@ -190,11 +201,19 @@ public final class PodSecurity implements AdmissionPlugin {
     }
 
     private void checkNamespace(AdmissionRequest request) {
-        NamespacePolicy policy = NamespacePolicy.of(labels(request.object()));
-        NamespacePolicy before =
-                request.old() == null ? NamespacePolicy.NONE : NamespacePolicy.of(labels(request.old()));
+        NamespacePolicy policy = config.policy(labels(request.object()));
+        NamespacePolicy before = config.policy(request.old() == null ? Map.of() : labels(request.old()));
         if (!policy.faults().isEmpty() && !policy.faults().equals(before.faults())) {
             throw ApiException.invalid("", "Namespace", request.name(), policy.faults());
+        }
+        if (config.exemptsNamespace(request.name())) {
+            if (!policy.equals(before)) {
+                say(
+                        request,
+                        "namespace \"" + request.name()
+                                + "\" is exempt from Pod Security, and its labels have no effect");
+            }
+            return;
         }
         VersionedSecurityLevel enforce = policy.enforce();
         boolean stricter = !enforce.equals(before.enforce())
@@ -222,7 +241,11 @@ public final class PodSecurity implements AdmissionPlugin {
         Map<String, Integer> counts = new HashMap<>();
         Map<String, String> first = new HashMap<>();
         for (StoredObject stored : pods.subList(0, Math.min(MOST_PODS, pods.size()))) {
-            enforce.violations(PodUnderCheck.of(Json.parse(stored.json()))).ifPresent(violations -> {
+            JsonNode pod = Json.parse(stored.json());
+            if (config.exemptsRuntimeClass(pod)) {
+                continue;
+            }
+            enforce.violations(PodUnderCheck.of(pod)).ifPresent(violations -> {
                 counts.merge(violations.reasons(), 1, Integer::sum);
                 first.putIfAbsent(violations.reasons(), stored.key().name());
             });

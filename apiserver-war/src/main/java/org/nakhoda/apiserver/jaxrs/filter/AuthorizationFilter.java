@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.nakhoda.apiserver.security.authz.Authorizer;
 import org.nakhoda.apiserver.security.authz.ForbiddenMessage;
 
-/** Rejects a request with 403 unless the node authorizer or RBAC allows it. */
+/** Rejects a request with 403 unless an authorizer allows it. */
 final class AuthorizationFilter implements RequestFilter {
     private final Authorizer authorizer;
 

@@ -55,6 +55,7 @@ final class EventLoopGateFilter implements RequestFilter {
                 || !registry.isAtHand(info)
                 || services.aggregation().serves(info.group(), info.version())
                 || services.authentication().mayWait(request.credentials())
+                || services.authorizer().mayWait()
                 || services.audit().mayBlock(request, info);
     }
 }

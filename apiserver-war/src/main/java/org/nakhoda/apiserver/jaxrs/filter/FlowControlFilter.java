@@ -21,6 +21,7 @@ final class FlowControlFilter implements RequestFilter, ResponseFilter {
             state.flow = flowControl.flow(state.request, state.info, caller);
             state.seat = state.flow.enter(state.info, caller, waiter(state));
         }
+        state.admitted = true;
         return CONTINUE;
     }
 

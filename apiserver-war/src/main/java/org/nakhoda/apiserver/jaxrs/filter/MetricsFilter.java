@@ -30,7 +30,12 @@ final class MetricsFilter implements RequestFilter, ResponseFilter {
         }
         RequestInfo info = state.info;
         int status = response.status();
-        observer.answered(state.request, info, state.request.caller(), status, System.nanoTime() - state.startNanos);
+        boolean throttled = status == 429 && state.flow != null && !state.admitted;
+        observer.answered(
+                state.request,
+                info,
+                new RequestObserver.Outcome(
+                        status, System.nanoTime() - state.startNanos, size(response.body()), throttled));
         if (!info.longRunning()) {
             return response;
         }
@@ -40,5 +45,12 @@ final class MetricsFilter implements RequestFilter, ResponseFilter {
             return response;
         }
         return new ApiResponse(status, response.headers(), stream.get());
+    }
+
+    private static long size(ApiResponse.Body body) {
+        if (body instanceof ApiResponse.Body.Whole whole) {
+            return whole.bytes().length;
+        }
+        return body instanceof ApiResponse.Body.Streamed streamed ? streamed.size() : -1;
     }
 }

@@ -43,6 +43,7 @@ public final class RequestState {
     boolean enteredApi;
 
     boolean forwardable;
+    boolean admitted;
     FlowControl.Flow flow;
     FlowControl.Permit seat;
     FlowControl.Ticket ticket;

@@ -2,8 +2,10 @@ package org.nakhoda.apiserver.jaxrs.resource;
 
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.core.Context;
 import org.nakhoda.apiserver.monitoring.health.HealthEndpoints;
 import org.nakhoda.apiserver.monitoring.metrics.MetricsEndpoint;
+import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 
 /** The master's metrics in Prometheus' text format. */
@@ -18,8 +20,10 @@ public final class MetricsResource {
     }
 
     @GET
-    public ApiResponse scrape() {
-        return metrics.scrape();
+    public ApiResponse scrape(@Context ApiRequest request) {
+        return request.parameter(MetricsEndpoint.COMPONENT_PARAMETER)
+                .map(metrics::scrape)
+                .orElseGet(metrics::scrape);
     }
 
     @GET

@@ -12,12 +12,23 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.nakhoda.api.status.ApiException;
+import org.nakhoda.api.status.Reason;
+import org.nakhoda.apiserver.discovery.VersionInfo;
 import org.nakhoda.apiserver.request.ApiResponse;
+import org.nakhoda.client.metrics.Buckets;
+import org.nakhoda.client.metrics.MetricRegistry;
+import org.nakhoda.client.metrics.ProcessMetrics;
 
-/** {@code /metrics}. Owns the one registry in which every part of the server registers its figures. */
+/** {@code /metrics}: the API server's metrics, or with {@code ?component=} those of the scheduler or the controllers in this process. */
 public final class MetricsEndpoint implements AutoCloseable {
-    private static final String TEXT = "text/plain; version=0.0.4; charset=utf-8";
+    public static final String COMPONENT_PARAMETER = "component";
+
+    private final MetricRegistry own = new MetricRegistry();
+    private final Map<String, MetricRegistry> components = new ConcurrentHashMap<>();
 
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
 
@@ -25,6 +36,7 @@ public final class MetricsEndpoint implements AutoCloseable {
 
     /** The registry holds the figures of the Java process from the start. */
     public MetricsEndpoint() {
+        describeProcess(own);
         new ClassLoaderMetrics().bindTo(registry);
         new JvmMemoryMetrics().bindTo(registry);
         new JvmThreadMetrics().bindTo(registry);
@@ -42,15 +54,46 @@ public final class MetricsEndpoint implements AutoCloseable {
         return registry;
     }
 
+    /** For the metrics whose names, labels and buckets are kube-apiserver's. */
+    public MetricRegistry kubernetesMetrics() {
+        return own;
+    }
+
+    public void addComponent(String name, MetricRegistry metrics) {
+        describeProcess(metrics);
+        components.put(name, metrics);
+    }
+
+    private static void describeProcess(MetricRegistry metrics) {
+        ProcessMetrics.register(metrics);
+        ProcessMetrics.registerVersion(metrics, VersionInfo.ofThisBuild().gitVersion());
+    }
+
     public ApiResponse scrape() {
         beforehand.forEach(Runnable::run);
-        return response(registry);
+        return response(Buckets.withGoLabels(registry.scrape(MetricRegistry.CONTENT_TYPE)) + own.scrape());
+    }
+
+    /** @throws ApiException NOT_FOUND for an unknown component */
+    public ApiResponse scrape(String component) {
+        MetricRegistry metrics = components.get(component);
+        if (metrics == null) {
+            throw ApiException.of(
+                    Reason.NOT_FOUND, "the parameter component must be one of " + new TreeSet<>(components.keySet()));
+        }
+        return response(metrics.scrape());
     }
 
     /** The registry's metrics in Prometheus' text format. */
     public static ApiResponse response(PrometheusMeterRegistry registry) {
-        byte[] text = registry.scrape(TEXT).getBytes(StandardCharsets.UTF_8);
-        return new ApiResponse(200, Map.of(), new ApiResponse.Body.Whole(TEXT, text));
+        return response(registry.scrape(MetricRegistry.CONTENT_TYPE));
+    }
+
+    private static ApiResponse response(String text) {
+        return new ApiResponse(
+                200,
+                Map.of(),
+                new ApiResponse.Body.Whole(MetricRegistry.CONTENT_TYPE, text.getBytes(StandardCharsets.UTF_8)));
     }
 
     @Override

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.nakhoda.api.validation.NameValidation;
+import org.nakhoda.apiserver.configfile.ConfigFileField;
 
 /** Reads and validates an audit policy. An unknown field is a fault: a misspelt matcher would make its rule match everything. */
 final class AuditPolicyFile {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import org.nakhoda.apiserver.configfile.WebhookKubeconfig;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.Audit;
 import org.nakhoda.apiserver.request.AuditTrail;
@@ -44,7 +45,7 @@ public final class AuditSubsystem implements Audit, AutoCloseable {
         Optional<AuditSink> webhook = settings.webhook()
                 .configFile()
                 .flatMap(file ->
-                        AuditWebhookConfig.read(file, executor, about(Setting.AUDIT_WEBHOOK_CONFIG_FILE, file, faults)))
+                        WebhookKubeconfig.read(file, executor, about(Setting.AUDIT_WEBHOOK_CONFIG_FILE, file, faults)))
                 .map(server -> new AuditWebhook(server, settings.webhook().initialBackoff()));
         if (!faults.isEmpty()) {
             throw new IllegalArgumentException(String.join("; ", faults));

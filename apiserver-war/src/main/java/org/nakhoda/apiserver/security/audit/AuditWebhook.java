@@ -3,8 +3,6 @@ package org.nakhoda.apiserver.security.audit;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -16,6 +14,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.nakhoda.apiserver.configfile.WebhookServer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,20 +26,13 @@ final class AuditWebhook implements AuditSink {
     private static final String HEAD = "{\"kind\":\"EventList\",\"apiVersion\":\"" + AuditEventFields.API_VERSION
             + "\",\"metadata\":{},\"items\":[";
 
-    /** The value of the header as of now; empty for none. */
-    interface Authorization {
-        String header() throws IOException;
-    }
-
-    record Server(URI uri, HttpClient client, Authorization authorization) {}
-
     private record Failure(String why, boolean mayPass) {}
 
-    private final Server server;
+    private final WebhookServer server;
     private final Duration firstPause;
     private final CountDownLatch stopped = new CountDownLatch(1);
 
-    AuditWebhook(Server server, Duration firstPause) {
+    AuditWebhook(WebhookServer server, Duration firstPause) {
         this.server = server;
         this.firstPause = firstPause;
     }
@@ -68,17 +60,8 @@ final class AuditWebhook implements AuditSink {
     }
 
     private Optional<Failure> post(byte[] list) throws InterruptedException {
-        HttpRequest.Builder request = HttpRequest.newBuilder(server.uri())
-                .version(HttpClient.Version.HTTP_1_1)
-                .header("Content-Type", "application/json")
-                .timeout(TIMEOUT)
-                .POST(HttpRequest.BodyPublishers.ofByteArray(list));
         try {
-            String authorization = server.authorization().header();
-            if (!authorization.isEmpty()) {
-                request.header("Authorization", authorization);
-            }
-            int status = send(request.build());
+            int status = send(server.post(list, TIMEOUT));
             return status / 100 == 2
                     ? Optional.empty()
                     : Optional.of(new Failure("it responded with status " + status, status >= 500 || status == 429));

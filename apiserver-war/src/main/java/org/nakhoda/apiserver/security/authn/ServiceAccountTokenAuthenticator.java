@@ -56,7 +56,7 @@ public final class ServiceAccountTokenAuthenticator implements Authenticator {
 
     private final ClusterStore store;
     private final TokenVerificationKeys keys;
-    private final String issuer;
+    private final List<String> issuers;
     private final List<String> apiAudiences;
     private final Clock clock;
     private final Consumer<StoredObject> secrets;
@@ -69,13 +69,13 @@ public final class ServiceAccountTokenAuthenticator implements Authenticator {
     public ServiceAccountTokenAuthenticator(
             ClusterStore store,
             TokenVerificationKeys keys,
-            String issuer,
+            List<String> issuers,
             List<String> apiAudiences,
             Clock clock,
             Consumer<StoredObject> secrets) {
         this.store = store;
         this.keys = keys;
-        this.issuer = issuer;
+        this.issuers = List.copyOf(issuers);
         this.apiAudiences = List.copyOf(apiAudiences);
         this.clock = clock;
         this.secrets = secrets;
@@ -178,8 +178,8 @@ public final class ServiceAccountTokenAuthenticator implements Authenticator {
     }
 
     private Claims claims(JWTClaimsSet set) throws ParseException {
-        if (!issuer.equals(set.getIssuer())) {
-            throw refused("the token is issued by " + set.getIssuer() + ", not by " + issuer);
+        if (set.getIssuer() == null || !issuers.contains(set.getIssuer())) {
+            throw refused("the token is issued by " + set.getIssuer() + ", not by " + String.join(" or ", issuers));
         }
         Map<String, Object> kubernetes = set.getJSONObjectClaim("kubernetes.io");
         Date expires = set.getExpirationTime();

@@ -77,6 +77,9 @@ public final class AccessReviewHandler {
         UserInfo subject = self ? caller : subject(spec);
         Decision decision = authorizer.authorize(attributes(subject, spec));
         ObjectNode status = answer.putObject("status").put("allowed", decision.allowed());
+        if (decision.denied()) {
+            status.put("denied", true);
+        }
         if (!decision.reason().isEmpty()) {
             status.put("reason", decision.reason());
         }
@@ -193,9 +196,11 @@ public final class AccessReviewHandler {
             (rule.nonResourceUrls().isEmpty() ? resources : paths).add(rule.toJson());
         }
         boolean node = NodeIdentity.of(caller).isPresent();
-        status.put("incomplete", node);
+        status.put("incomplete", node || authorizer.mayWait());
         if (node) {
             status.put("evaluationError", "node authorizer does not support user rule resolution");
+        } else if (authorizer.mayWait()) {
+            status.put("evaluationError", "webhook authorizer does not support user rule resolution");
         }
     }
 

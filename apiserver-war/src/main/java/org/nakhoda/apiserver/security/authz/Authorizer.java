@@ -13,9 +13,22 @@ public interface Authorizer {
         return Set.of();
     }
 
-    /** @param reason why not, for the Status's message; may be empty */
-    record Decision(boolean allowed, String reason) {
+    /** Whether {@link #authorize} may have to wait for a webhook. */
+    default boolean mayWait() {
+        return false;
+    }
+
+    /**
+     * @param denied whether later authorizers must not be asked
+     * @param reason why not, for the Status's message; may be empty
+     */
+    record Decision(boolean allowed, boolean denied, String reason) {
         public static final Decision ALLOWED = new Decision(true, "");
+
+        /** If it is not allowed, the authorizer has no opinion. */
+        public Decision(boolean allowed, String reason) {
+            this(allowed, false, reason);
+        }
     }
 
     /**

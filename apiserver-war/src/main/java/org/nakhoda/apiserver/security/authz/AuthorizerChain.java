@@ -5,7 +5,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.nakhoda.apiserver.security.authn.UserInfo;
 
-/** Lets {@code system:masters} do anything; else the first authorizer that allows decides, and the last one that knows says why not. */
+/** Lets {@code system:masters} do anything; else the first authorizer that allows or denies decides, and the last one that knows says why not. */
 public final class AuthorizerChain implements Authorizer {
     private final List<Authorizer> authorizers;
 
@@ -28,7 +28,7 @@ public final class AuthorizerChain implements Authorizer {
         String reason = "";
         for (Authorizer authorizer : authorizers) {
             Decision decision = authorizer.authorize(asked);
-            if (decision.allowed()) {
+            if (decision.allowed() || decision.denied()) {
                 return decision;
             }
             if (!decision.reason().isEmpty()) {

@@ -54,7 +54,7 @@ public final class AuthorizationCodeFlow {
     /** @throws IllegalArgumentException if the file of the client's secret cannot be read */
     public AuthorizationCodeFlow(OidcProviderClient provider, IdTokenAuthenticator tokens) {
         this.provider = provider;
-        this.settings = provider.settings();
+        this.settings = tokens.settings();
         this.tokens = tokens;
         secret();
     }

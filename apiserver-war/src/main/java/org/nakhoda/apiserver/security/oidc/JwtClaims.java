@@ -58,13 +58,7 @@ public record JwtClaims(JsonNode json) {
         if (!text("iss").equals(settings.issuer())) {
             throw refused("is not issued by " + settings.issuer());
         }
-        if (!texts("aud").contains(settings.clientId())) {
-            throw refused("is not meant for the client " + settings.clientId());
-        }
-        Instant expires = expires().filter(now::isBefore).orElseThrow(() -> refused("has expired"));
-        if (time("nbf").filter(now.plus(LEEWAY)::isBefore).isPresent()) {
-            throw refused("is not valid yet");
-        }
+        Instant expires = requireValid(List.of(settings.clientId()), now);
         settings.requiredClaims().forEach((name, value) -> {
             if (!value.equals(json.path(name).stringValue(null))) {
                 throw refused("lacks the required claim " + name + "=" + value);
@@ -73,32 +67,53 @@ public record JwtClaims(JsonNode json) {
         return new IdTokenAuthenticator.Identity(user(settings), expires, text("sub"), text("nonce"));
     }
 
-    private UserInfo user(Oidc settings) {
-        String name = text(settings.usernameClaim());
-        if (name.isEmpty()) {
-            throw refused("has no claim " + settings.usernameClaim() + " for the user name");
+    /**
+     * @return when the token expires
+     * @throws ApiException UNAUTHORIZED unless it is valid now, for one of the audiences
+     */
+    Instant requireValid(List<String> audiences, Instant now) {
+        if (texts("aud").stream().noneMatch(audiences::contains)) {
+            throw refused("is not meant for the client " + String.join(" or ", audiences));
         }
-        if (settings.usernameClaim().equals("email")
+        Instant expires = expires().filter(now::isBefore).orElseThrow(() -> refused("has expired"));
+        if (time("nbf").filter(now.plus(LEEWAY)::isBefore).isPresent()) {
+            throw refused("is not valid yet");
+        }
+        return expires;
+    }
+
+    String userName(String claim) {
+        String name = text(claim);
+        if (name.isEmpty()) {
+            throw refused("has no claim " + claim + " for the user name");
+        }
+        if (claim.equals("email")
                 && json.has("email_verified")
                 && !json.path("email_verified").booleanValue(false)) {
             throw refused("has an unverified email");
         }
+        return name;
+    }
+
+    /** The extra attribute by which the audit log identifies the token. */
+    Map<String, List<String>> credentialId() {
+        return text("jti").isEmpty()
+                ? Map.of()
+                : Map.of("authentication.kubernetes.io/credential-id", List.of("JTI=" + text("jti")));
+    }
+
+    private UserInfo user(Oidc settings) {
+        String name = userName(settings.usernameClaim());
         Set<String> groups = new LinkedHashSet<>();
         if (!settings.groupsClaim().isEmpty()) {
             texts(settings.groupsClaim()).forEach(group -> groups.add(settings.groupsPrefix() + group));
         }
         groups.add(UserInfo.GROUP_AUTHENTICATED);
-        return new UserInfo(
-                settings.prefixOfNames() + name,
-                "",
-                Collections.unmodifiableSet(groups),
-                text("jti").isEmpty()
-                        ? Map.of()
-                        : Map.of("authentication.kubernetes.io/credential-id", List.of("JTI=" + text("jti"))));
+        return new UserInfo(settings.prefixOfNames() + name, "", Collections.unmodifiableSet(groups), credentialId());
     }
 
     /** Of a claim that is one text or a list of them. */
-    private List<String> texts(String name) {
+    List<String> texts(String name) {
         JsonNode claim = json.path(name);
         if (claim.isMissingNode() || claim.isNull()) {
             return List.of();

@@ -12,6 +12,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
@@ -36,7 +37,8 @@ public final class OidcProviderClient {
     static final int OK = 200;
     private static final int MAX_RESPONSE_BYTES = 1 << 20;
 
-    private final Oidc settings;
+    private final String issuer;
+    private final URI discovery;
     private final Executor executor;
     private final SSLContext tls;
     private final Object clientLock = new Object();
@@ -48,40 +50,54 @@ public final class OidcProviderClient {
 
     /** @throws IllegalArgumentException if the file of its authorities cannot be used */
     public OidcProviderClient(Oidc settings, Executor executor) {
-        this.settings = settings;
+        this(settings.issuer(), Optional.empty(), settings.caFile().map(OidcProviderClient::trusting), executor);
+    }
+
+    /**
+     * @param discovery where the discovery document is, unless it is below the issuer's URL
+     * @param tls empty for Java's trust store
+     */
+    OidcProviderClient(String issuer, Optional<URI> discovery, Optional<SSLContext> tls, Executor executor) {
+        this.issuer = issuer;
+        this.discovery = discovery.orElseGet(
+                () -> URI.create(issuer.replaceFirst("/$", "") + "/.well-known/openid-configuration"));
         this.executor = executor;
-        this.tls = settings.caFile().map(OidcProviderClient::trusting).orElse(null);
+        this.tls = tls.orElse(null);
     }
 
     private static SSLContext trusting(Path file) {
         try {
-            KeyStore trusted = KeyStore.getInstance("PKCS12");
-            trusted.load(null, null);
-            for (Certificate authority : Pem.certificates(Files.readAllBytes(file))) {
-                trusted.setCertificateEntry("ca" + trusted.size(), authority);
-            }
-            TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            trust.init(trusted);
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, trust.getTrustManagers(), null);
-            return context;
+            return trusting(Files.readAllBytes(file));
         } catch (IOException | GeneralSecurityException e) {
             throw new IllegalArgumentException(
                     "oidc-ca-file " + file + ": cannot read PEM certificates from it: " + e, e);
         }
     }
 
-    Oidc settings() {
-        return settings;
+    static SSLContext trusting(byte[] pem) throws IOException, GeneralSecurityException {
+        KeyStore trusted = KeyStore.getInstance("PKCS12");
+        trusted.load(null, null);
+        for (Certificate authority : Pem.certificates(pem)) {
+            trusted.setCertificateEntry("ca" + trusted.size(), authority);
+        }
+        TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        trust.init(trusted);
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(null, trust.getTrustManagers(), null);
+        return context;
+    }
+
+    String issuer() {
+        return issuer;
     }
 
     /** What it says of itself (OpenID Connect Discovery 1.0, section 4). */
     JsonNode description() {
-        JsonNode description =
-                document(URI.create(settings.issuer().replaceFirst("/$", "") + "/.well-known/openid-configuration"));
-        String issuer = description.path("issuer").stringValue("");
-        if (!issuer.equals(settings.issuer())) {
-            throw unavailable("reports the issuer \"" + issuer + "\", which must equal oidc-issuer-url");
+        JsonNode description = document(discovery);
+        String reported = description.path("issuer").stringValue("");
+        if (!reported.equals(issuer)) {
+            throw unavailable("reports the issuer \"" + reported
+                    + "\", which must equal the configured one (oidc-issuer-url or issuer.url)");
         }
         return description;
     }
@@ -150,6 +166,6 @@ public final class OidcProviderClient {
 
     ApiException unavailable(String why) {
         return ApiException.tryAgain(
-                Reason.SERVICE_UNAVAILABLE, "the OpenID Connect provider " + settings.issuer() + " " + why, 2, "");
+                Reason.SERVICE_UNAVAILABLE, "the OpenID Connect provider " + issuer + " " + why, 2, "");
     }
 }

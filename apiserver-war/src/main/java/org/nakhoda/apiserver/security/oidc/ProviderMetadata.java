@@ -95,9 +95,7 @@ final class ProviderMetadata {
                     new Documents(description, keys(provider.document(provider.endpoint(description, "jwks_uri"))));
             known = documents;
             if (down) {
-                LOG.info(
-                        "OpenID Connect provider {} responds again",
-                        provider.settings().issuer());
+                LOG.info("OpenID Connect provider {} responds again", provider.issuer());
             }
             down = false;
             return documents;

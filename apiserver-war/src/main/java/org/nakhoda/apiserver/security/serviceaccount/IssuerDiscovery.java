@@ -12,11 +12,11 @@ import tools.jackson.databind.node.ObjectNode;
 /** OpenID Connect discovery: how anybody outside verifies this cluster's service-account tokens. */
 public final class IssuerDiscovery {
 
-    private final String issuer;
+    private final TokenIssuers issuers;
     private final TokenVerificationKeys keys;
 
-    public IssuerDiscovery(String issuer, TokenVerificationKeys keys) {
-        this.issuer = issuer;
+    public IssuerDiscovery(TokenIssuers issuers, TokenVerificationKeys keys) {
+        this.issuers = issuers;
         this.keys = keys;
     }
 
@@ -36,7 +36,7 @@ public final class IssuerDiscovery {
     }
 
     private ObjectNode configuration() {
-        ObjectNode answer = Json.object().put("issuer", issuer).put("jwks_uri", issuer + "/openid/v1/jwks");
+        ObjectNode answer = Json.object().put("issuer", issuers.current()).put("jwks_uri", issuers.jwksUri());
         answer.putArray("response_types_supported").add("id_token");
         answer.putArray("subject_types_supported").add("public");
         answer.putArray("id_token_signing_alg_values_supported").add("RS256");

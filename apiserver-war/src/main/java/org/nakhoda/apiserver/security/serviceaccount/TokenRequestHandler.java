@@ -35,10 +35,13 @@ public final class TokenRequestHandler {
     private final ClusterStore store;
     private final TokenSigner signer;
     private final NodeTokenRestriction nodes;
+    private final List<String> apiAudiences;
     private final Clock clock;
 
     /** @param authorizer asked whether a node may have tokens for audiences that its pods do not name */
-    public TokenRequestHandler(ClusterStore store, TokenSigner signer, Authorizer authorizer, Clock clock) {
+    public TokenRequestHandler(
+            ClusterStore store, TokenSigner signer, List<String> apiAudiences, Authorizer authorizer, Clock clock) {
+        this.apiAudiences = List.copyOf(apiAudiences);
         this.nodes = new NodeTokenRestriction(store, authorizer);
         this.store = store;
         this.signer = signer;
@@ -62,7 +65,7 @@ public final class TokenRequestHandler {
         List<String> audiences = new ArrayList<>();
         spec.path("audiences").forEach(audience -> audiences.add(audience.asString("")));
         if (audiences.isEmpty()) {
-            audiences.add(signer.issuer());
+            audiences.addAll(apiAudiences);
         }
         Grant grant = new Grant(
                 namespace,

@@ -58,10 +58,6 @@ public final class TokenSigner {
         }
     }
 
-    public String issuer() {
-        return issuer;
-    }
-
     /** An object by name and uid, which is empty if it is not known. */
     public record Reference(String name, String uid) {}
 

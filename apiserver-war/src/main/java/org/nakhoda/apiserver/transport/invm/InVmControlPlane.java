@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import org.nakhoda.apiserver.request.ApiHandler;
@@ -15,6 +16,8 @@ import org.nakhoda.client.ClusterConnection;
 import org.nakhoda.client.connect.ClientSerialization;
 import org.nakhoda.client.informer.Informers;
 import org.nakhoda.client.informer.SharedInformerSource;
+import org.nakhoda.client.metrics.MetricRegistry;
+import org.nakhoda.client.metrics.RestClientMetrics;
 
 /** Gives the components of this process clients that call the JAX-RS application directly. */
 public final class InVmControlPlane implements ClusterConnection, SharedInformerSource {
@@ -24,6 +27,7 @@ public final class InVmControlPlane implements ClusterConnection, SharedInformer
     private final BooleanSupplier leading;
     private final BooleanSupplier serving;
     private final Executor executor;
+    private final Map<String, MetricRegistry> metrics = new ConcurrentHashMap<>();
     private final Object informersLock = new Object();
 
     @GuardedBy("informersLock")
@@ -63,10 +67,16 @@ public final class InVmControlPlane implements ClusterConnection, SharedInformer
                 .build();
         return new KubernetesClientBuilder()
                 .withConfig(config)
-                .withHttpClientFactory(new InVmHttpClientFactory(api, identity(user), executor))
+                .withHttpClientFactory(new InVmHttpClientFactory(
+                        api, identity(user), new RestClientMetrics(metrics(component(user))), executor))
                 .withTaskExecutor(executor)
                 .withKubernetesSerialization(ClientSerialization.lean())
                 .build();
+    }
+
+    @Override
+    public MetricRegistry metrics(String component) {
+        return metrics.computeIfAbsent(component, name -> new MetricRegistry());
     }
 
     @Override

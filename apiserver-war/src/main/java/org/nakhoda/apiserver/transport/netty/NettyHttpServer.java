@@ -101,8 +101,10 @@ public final class NettyHttpServer implements AutoCloseable {
         door.port = bound.channel();
         if (!bound.isSuccess()) {
             door.close();
-            throw new IOException("cannot listen on " + address + " (settings api-address and api-port): "
-                    + bound.cause().getMessage());
+            throw new IOException(
+                    "cannot listen on " + address + " (settings api-address and api-port): "
+                            + bound.cause().getMessage(),
+                    bound.cause());
         }
         return door;
     }

@@ -162,23 +162,23 @@ class PodSecurityChecksTest {
 
     @Test
     void labels_become_a_policy_and_what_is_refused_is_warned_of_too() {
-        NamespacePolicy only = NamespacePolicy.of(Map.of(
+        NamespacePolicy only = PodSecurityConfiguration.DEFAULT.policy(Map.of(
                 "pod-security.kubernetes.io/enforce", "restricted",
                 "pod-security.kubernetes.io/enforce-version", "v1.30"));
         assertThat(only.enforce()).hasToString("restricted:v1.30");
         assertThat(only.warn()).hasToString("restricted:v1.30");
 
-        NamespacePolicy both = NamespacePolicy.of(Map.of(
+        NamespacePolicy both = PodSecurityConfiguration.DEFAULT.policy(Map.of(
                 "pod-security.kubernetes.io/enforce", "baseline",
                 "pod-security.kubernetes.io/warn", "restricted"));
         assertThat(both.enforce()).hasToString("baseline:latest");
         assertThat(both.warn()).hasToString("restricted:latest");
-        assertThat(NamespacePolicy.of(Map.of("team", "a"))).isSameAs(NamespacePolicy.NONE);
+        assertThat(PodSecurityConfiguration.DEFAULT.policy(Map.of("team", "a"))).isSameAs(NamespacePolicy.NONE);
     }
 
     @Test
     void a_label_that_cannot_be_read_refuses_most_and_warns_of_nothing() {
-        NamespacePolicy policy = NamespacePolicy.of(Map.of(
+        NamespacePolicy policy = PodSecurityConfiguration.DEFAULT.policy(Map.of(
                 "pod-security.kubernetes.io/enforce", "strict",
                 "pod-security.kubernetes.io/warn", "loud",
                 "pod-security.kubernetes.io/warn-version", "1.30"));

@@ -1,40 +1,115 @@
 package org.nakhoda.apiserver.monitoring.metrics;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.nakhoda.apiserver.discovery.Requests.text;
 
-import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.nakhoda.apiserver.monitoring.metrics.RequestMetrics.Target;
+import org.nakhoda.apiserver.testing.SharedApiServer;
+import org.nakhoda.apiserver.testing.TestClient;
+import org.nakhoda.apiserver.testing.TestControllerManager;
 
 class MetricsEndpointTest {
-    private static final Target LIST_PODS = new Target("LIST", "", "v1", "pods", "", "namespace");
+    private final TestClient admin = SharedApiServer.admin();
+
+    /** The sum of the series of a metric that have all these labels. */
+    private double sum(String name, String... labels) {
+        return admin.get("/metrics")
+                .text()
+                .lines()
+                .filter(line -> line.startsWith(name + "{") || line.startsWith(name + " "))
+                .filter(line -> Stream.of(labels).allMatch(line::contains))
+                .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
+                .sum();
+    }
 
     @Test
-    void requestsAreCountedUnderTheNamesThatDashboardsKnow() {
-        try (MetricsEndpoint route = new MetricsEndpoint()) {
-            RequestMetrics requests = new RequestMetrics(route.registry());
-            requests.started(false);
-            requests.finished(LIST_PODS, false, 200, Duration.ofMillis(30));
-            requests.started(true);
-            requests.longRunningStarted(LIST_PODS);
-            String scraped = text(route.scrape());
-            assertThat(scraped)
-                    .contains(
-                            "# TYPE apiserver_request_total counter",
-                            "# TYPE apiserver_request_duration_seconds histogram",
-                            "apiserver_current_inflight_requests{request_kind=\"mutating\"} 1.0",
-                            "apiserver_current_inflight_requests{request_kind=\"readOnly\"} 0.0",
-                            "# TYPE apiserver_longrunning_requests gauge",
-                            "jvm_memory_used_bytes");
-            assertThat(scraped.lines())
-                    .anyMatch(line -> line.startsWith("apiserver_request_total{")
-                            && line.contains("code=\"200\"")
-                            && line.contains("resource=\"pods\"")
-                            && line.endsWith(" 1.0"))
-                    .anyMatch(line -> line.startsWith("apiserver_request_duration_seconds_bucket{")
-                            && line.contains("le=\"0.05\"")
-                            && line.endsWith(" 1"));
+    void requests_have_the_label_values_that_alert_rules_select() {
+        String templates = "/api/v1/namespaces/" + SharedApiServer.namespace() + "/podtemplates";
+        String template =
+                "{apiVersion: v1, kind: PodTemplate, metadata: {name: a}, template: {spec: {containers: [{name: a, image: a}]}}}";
+        admin.post(templates + "?dryRun=All", template).expect(201);
+        admin.post(templates, template).expect(201);
+        admin.send(
+                        "PATCH",
+                        templates + "/a?fieldManager=test&force=true",
+                        Map.of("content-type", "application/apply-patch+yaml"),
+                        template.getBytes(UTF_8))
+                .expect(200);
+        admin.get(templates).expect(200);
+        admin.delete(templates).expect(200);
+
+        String resource = "resource=\"podtemplates\"";
+        assertThat(List.of(
+                        sum(
+                                "apiserver_request_total",
+                                resource,
+                                "verb=\"POST\"",
+                                "scope=\"resource\"",
+                                "code=\"201\"",
+                                "dry_run=\"\"",
+                                "component=\"apiserver\""),
+                        sum("apiserver_request_total", resource, "verb=\"POST\"", "dry_run=\"All\""),
+                        sum("apiserver_request_total", resource, "verb=\"APPLY\""),
+                        sum("apiserver_request_total", resource, "verb=\"DELETE\"", "scope=\"namespace\""),
+                        sum("apiserver_request_duration_seconds_bucket", resource, "verb=\"LIST\"", "le=\"60\""),
+                        sum("apiserver_request_sli_duration_seconds_bucket", resource, "verb=\"LIST\"", "le=\"30\""),
+                        sum("apiserver_response_sizes_count", resource, "verb=\"LIST\""),
+                        sum(
+                                "apiserver_admission_controller_admission_duration_seconds_count",
+                                "name=\"NamespaceLifecycle\"")))
+                .allMatch(count -> count >= 1);
+        assertThat(sum("apiserver_request_total", "verb=\"CREATE\"")).isZero();
+    }
+
+    @Test
+    void it_has_the_metrics_of_the_process_and_of_its_own_controllers() {
+        assertThat(admin.get("/metrics").text())
+                .contains("jvm_memory_used_bytes", "apiserver_current_inflight_requests{request_kind=\"mutating\"}")
+                .doesNotContain("go_goroutines");
+        assertThat(sum("kubernetes_build_info", "git_version=\"v1.37.")).isEqualTo(1);
+        assertThat(List.of(
+                        sum("process_cpu_seconds_total"),
+                        sum("process_resident_memory_bytes"),
+                        sum("rest_client_requests_total", "code=\"201\""),
+                        sum("workqueue_adds_total"),
+                        sum("nakhoda_certificate_expiration_timestamp_seconds", "file=\"ca.crt\"")))
+                .allMatch(value -> value > 0);
+    }
+
+    @Test
+    void a_deprecated_api_is_reported_once_it_is_used() {
+        admin.get("/api/v1/endpoints").expect(200);
+        admin.get("/api/v1/services").expect(200);
+
+        assertThat(sum("apiserver_requested_deprecated_apis", "resource=\"endpoints\"", "subresource=\"\""))
+                .isEqualTo(1);
+        assertThat(sum("apiserver_requested_deprecated_apis", "resource=\"services\""))
+                .isZero();
+    }
+
+    @Test
+    void an_outage_of_an_api_service_is_counted_once() throws Exception {
+        String services = "/apis/apiregistration.k8s.io/v1/apiservices";
+        String name = "name=\"v1.outage.example.com\"";
+        admin.post(services, """
+                {metadata: {name: v1.outage.example.com}, spec: {group: outage.example.com, version: v1, groupPriorityMinimum: 100,
+                 versionPriority: 1, insecureSkipTLSVerify: true, service: {namespace: default, name: missing}}}""").expect(201);
+        try {
+            TestControllerManager.eventually(
+                    "the service is unavailable", () -> sum("aggregator_unavailable_apiservice", name) == 1);
+            assertThat(sum("aggregator_unavailable_apiservice_total", name, "reason=\"ServiceNotFound\""))
+                    .isEqualTo(1);
+        } finally {
+            admin.delete(services + "/v1.outage.example.com").expect(200);
         }
+        assertThat(sum("aggregator_unavailable_apiservice", name)).isZero();
+    }
+
+    @Test
+    void an_unknown_component_is_not_found() {
+        admin.get("/metrics?component=etcd").refused(404, "NotFound", "component");
     }
 }

@@ -44,11 +44,11 @@ class ServiceAccountTokensTest {
     private final MemoryStore store = new MemoryStore();
     private final SetClock clock = new SetClock();
     private final TokenSigner signer = new TokenSigner(ISSUER, (RSAPrivateCrtKey) KEYS.getPrivate());
-    private final TokenRequestHandler requests = new TokenRequestHandler(store, signer, NOBODY, clock);
+    private final TokenRequestHandler requests = new TokenRequestHandler(store, signer, List.of(ISSUER), NOBODY, clock);
     private final ServiceAccountTokenAuthenticator authenticator = new ServiceAccountTokenAuthenticator(
             store,
             new TokenVerificationKeys(List.of((RSAPublicKey) KEYS.getPublic())),
-            ISSUER,
+            List.of(ISSUER),
             List.of(ISSUER),
             clock,
             secret -> {});
@@ -208,13 +208,18 @@ class ServiceAccountTokensTest {
     void aTokenOfAnotherClustersKeyOrIssuerIsRefused() {
         KeyPair others = keys();
         String foreign = new TokenRequestHandler(
-                        store, new TokenSigner(ISSUER, (RSAPrivateCrtKey) others.getPrivate()), NOBODY, clock)
+                        store,
+                        new TokenSigner(ISSUER, (RSAPrivateCrtKey) others.getPrivate()),
+                        List.of(ISSUER),
+                        NOBODY,
+                        clock)
                 .issue("shop", "till", json("{}"), ADMIN)
                 .at("/status/token")
                 .asString();
         String elsewhere = new TokenRequestHandler(
                         store,
                         new TokenSigner("https://elsewhere", (RSAPrivateCrtKey) KEYS.getPrivate()),
+                        List.of(ISSUER),
                         NOBODY,
                         clock)
                 .issue("shop", "till", json("{'spec':{'audiences':['" + ISSUER + "']}}"), ADMIN)

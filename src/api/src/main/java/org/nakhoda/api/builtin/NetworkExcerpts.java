@@ -10,6 +10,7 @@ import org.nakhoda.api.catalogue.Conversion;
 import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.meta.GroupResource;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -22,6 +23,9 @@ public final class NetworkExcerpts {
 
     /** For a request's query. A server that does not know it sends whole objects. */
     public static final String QUERY = PARAMETER + "=" + NETWORK;
+
+    /** The annotation of an EndpointSlice from which service proxies measure their latency. */
+    public static final String TRIGGER_TIME = "endpoints.kubernetes.io/last-change-trigger-time";
 
     public static final Set<String> NODE_LABELS =
             Set.of("topology.kubernetes.io/zone", "node.kubernetes.io/exclude-from-external-load-balancers");
@@ -69,7 +73,12 @@ public final class NetworkExcerpts {
     }
 
     private static void trimSlice(ObjectNode slice) {
-        slice.withObjectProperty("metadata").retain(METADATA);
+        ObjectNode metadata = slice.withObjectProperty("metadata");
+        JsonNode triggerTime = metadata.path("annotations").path(TRIGGER_TIME);
+        metadata.retain(METADATA);
+        if (triggerTime.isString()) {
+            metadata.putObject("annotations").set(TRIGGER_TIME, triggerTime);
+        }
         JsonTreeAccessors.objects(slice, "endpoints")
                 .forEach(endpoint -> endpoint.remove(List.of("targetRef", "zone")));
     }

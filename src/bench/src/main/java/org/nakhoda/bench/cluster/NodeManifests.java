@@ -52,7 +52,7 @@ record NodeManifests(int index) {
                 {"apiVersion":"v1","kind":"Node","metadata":{"name":"%1$s","labels":{"%2$s":"true","kubernetes.io/hostname":"%1$s",
                 "kubernetes.io/os":"linux","kubernetes.io/arch":"amd64"}},"status":{"capacity":%3$s,"allocatable":%3$s,
                 "addresses":[{"type":"InternalIP","address":"%4$s"}],"daemonEndpoints":{"kubeletEndpoint":{"Port":10250}},
-                "nodeInfo":{"architecture":"amd64","operatingSystem":"linux","kubeletVersion":"v1.37.0"},"conditions":[%5$s]}}""".formatted(
+                "nodeInfo":{"architecture":"amd64","operatingSystem":"linux","kubeletVersion":"v1.37.0+nakhoda"},"conditions":[%5$s]}}""".formatted(
                         name(),
                         LoadWorkload.LABEL,
                         "{\"cpu\":\"4\",\"memory\":\"16Gi\",\"ephemeral-storage\":\"100Gi\",\"pods\":\"110\"}",

@@ -34,6 +34,16 @@ public enum ControlPlaneComponentType {
         return "kube-" + certificate;
     }
 
+    /** 0 if a master with these settings does not serve its metrics on a port of their own. */
+    public int metricsPort(Settings settings) {
+        if (!settings.embeddedComponents()) {
+            return 0;
+        }
+        return this == SCHEDULER
+                ? settings.metrics().schedulerPort()
+                : settings.metrics().controllerPort();
+    }
+
     /**
      * @return empty unless the settings have a kubeconfig for this component
      * @throws InvalidSettingsException if the kubeconfig is unreadable or invalid

@@ -16,6 +16,7 @@ import java.time.InstantSource;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
+import org.nakhoda.client.metrics.RestClientMetrics;
 
 /**
  * The address of an API server, the CA to trust and the client's credentials. Nothing is taken from the surroundings (environment variables,
@@ -174,11 +175,20 @@ public final class ClientConfiguration {
 
     /** A new client with its own connections; the caller closes it. */
     public KubernetesClient open() {
+        return open(Optional.empty());
+    }
+
+    /** The same, for a client whose requests are counted. */
+    public KubernetesClient open(RestClientMetrics metrics) {
+        return open(Optional.of(metrics));
+    }
+
+    private KubernetesClient open(Optional<RestClientMetrics> metrics) {
         ApiServerSelector known = servers.orElseGet(this::single);
         return new KubernetesClientBuilder()
                 .withConfig(config)
                 .withHttpClientFactory(
-                        new FailoverHttpClientFactory(known, identity, () -> SSLUtils.sslContext(config)))
+                        new FailoverHttpClientFactory(known, identity, () -> SSLUtils.sslContext(config), metrics))
                 .withKubernetesSerialization(ClientSerialization.lean())
                 .build();
     }

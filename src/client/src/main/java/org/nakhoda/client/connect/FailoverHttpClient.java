@@ -18,6 +18,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
+import org.nakhoda.client.metrics.RestClientMetrics;
 
 /**
  * Sends what is meant for the configured API server to the current one, and tells {@link ApiServerSelector} what came of it. This is
@@ -30,9 +31,11 @@ final class FailoverHttpClient extends HttpClient {
 
     private final Supplier<HttpClient> client;
     private final ApiServerSelector servers;
+    private final Optional<RestClientMetrics> metrics;
 
     /** @param client asked for each request */
-    FailoverHttpClient(Supplier<HttpClient> client, ApiServerSelector servers) {
+    FailoverHttpClient(Supplier<HttpClient> client, ApiServerSelector servers, Optional<RestClientMetrics> metrics) {
+        this.metrics = metrics;
         this.client = client;
         this.servers = servers;
     }
@@ -52,9 +55,11 @@ final class FailoverHttpClient extends HttpClient {
             tryConfigured();
         }
         URI server = servers.current();
-        return client.get()
-                .sendAsync(at(server, request), handler, pushes)
-                .whenComplete((response, failure) -> note(server, response, failure));
+        long began = System.nanoTime();
+        return client.get().sendAsync(at(server, request), handler, pushes).whenComplete((response, failure) -> {
+            measure(request, server, response, began);
+            note(server, response, failure);
+        });
     }
 
     @Override
@@ -67,14 +72,22 @@ final class FailoverHttpClient extends HttpClient {
             tryConfigured();
         }
         URI server = servers.current();
+        long began = System.nanoTime();
         try {
             HttpResponse<T> response = client.get().send(at(server, request), handler);
+            measure(request, server, response, began);
             note(server, response, null);
             return response;
         } catch (IOException e) {
+            measure(request, server, null, began);
             note(server, null, e);
             throw e;
         }
+    }
+
+    private void measure(HttpRequest request, URI server, HttpResponse<?> response, long began) {
+        int status = response == null ? RestClientMetrics.NO_RESPONSE : response.statusCode();
+        metrics.ifPresent(it -> it.observe(request.method(), server.getRawAuthority(), status, began));
     }
 
     private void note(URI server, HttpResponse<?> response, Throwable failure) {

@@ -6,20 +6,25 @@ import java.net.CookieHandler;
 import java.net.ProxySelector;
 import java.net.http.HttpClient;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
+import org.nakhoda.client.metrics.RestClientMetrics;
 
 /** Makes clients of the JDK's as always, each within a {@link FailoverHttpClient}. */
 final class FailoverHttpClientFactory extends JdkHttpClientFactory {
     private final ApiServerSelector servers;
     private final ClientCertificateReloader identity;
     private final CertificateReloadingHttpClient.Certificates certificates;
+    private final Optional<RestClientMetrics> metrics;
 
     FailoverHttpClientFactory(
             ApiServerSelector servers,
             ClientCertificateReloader identity,
-            CertificateReloadingHttpClient.Certificates certificates) {
+            CertificateReloadingHttpClient.Certificates certificates,
+            Optional<RestClientMetrics> metrics) {
+        this.metrics = metrics;
         this.servers = servers;
         this.identity = identity;
         this.certificates = certificates;
@@ -96,7 +101,8 @@ final class FailoverHttpClientFactory extends JdkHttpClientFactory {
         public HttpClient build() {
             return new FailoverHttpClient(
                     new CertificateReloadingHttpClient(builder, factory.identity, factory.certificates),
-                    factory.servers);
+                    factory.servers,
+                    factory.metrics);
         }
     }
 }

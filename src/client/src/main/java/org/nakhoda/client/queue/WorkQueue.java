@@ -38,6 +38,20 @@ public final class WorkQueue<K> implements AutoCloseable {
         LOW
     }
 
+    /** Is told what passes through the queue, for metrics. Calls come under the queue's lock, and must only count. */
+    public interface Listener {
+        Listener NONE = new Listener() {};
+
+        default void added() {}
+
+        default void polled(long waitedNanos) {}
+
+        /** So many waiting keys were dropped, because the queue was closed. */
+        default void dropped(int keys) {}
+    }
+
+    private record Waiting(Priority priority, long sinceNanos) {}
+
     private record Delayed<K>(K key, long dueNanos, long order) {}
 
     private final ReentrantLock queueLock = new ReentrantLock();
@@ -49,7 +63,7 @@ public final class WorkQueue<K> implements AutoCloseable {
 
     /** The waiting keys (or, for a key in {@link #working}, the wish to see it again), with their priority. */
     @GuardedBy("queueLock")
-    private final Map<K, Priority> dirty = new HashMap<>();
+    private final Map<K, Waiting> dirty = new HashMap<>();
 
     @GuardedBy("queueLock")
     private final Set<K> working = new HashSet<>();
@@ -70,6 +84,9 @@ public final class WorkQueue<K> implements AutoCloseable {
     @GuardedBy("queueLock")
     private boolean closed;
 
+    @GuardedBy("queueLock")
+    private Listener listener = Listener.NONE;
+
     public WorkQueue(Backoff backoff) {
         this(backoff, System::nanoTime);
     }
@@ -80,6 +97,16 @@ public final class WorkQueue<K> implements AutoCloseable {
         this.nanoTime = nanoTime;
         for (Priority priority : Priority.values()) {
             ready.put(priority, new ArrayDeque<>());
+        }
+    }
+
+    /** To be called before the first key is added. */
+    public void listen(Listener newListener) {
+        queueLock.lock();
+        try {
+            listener = newListener;
+        } finally {
+            queueLock.unlock();
         }
     }
 
@@ -157,8 +184,10 @@ public final class WorkQueue<K> implements AutoCloseable {
                         key != null;
                         key = entry.getValue().poll()) {
                     // a key whose priority was raised stands in two queues; only the entry of its priority counts
-                    if (dirty.get(key) == entry.getKey() && !working.contains(key)) {
+                    Waiting waiting = dirty.get(key);
+                    if (waiting != null && waiting.priority == entry.getKey() && !working.contains(key)) {
                         dirty.remove(key);
+                        listener.polled(nanoTime.getAsLong() - waiting.sinceNanos);
                         working.add(key);
                         return Optional.of(key);
                     }
@@ -175,9 +204,9 @@ public final class WorkQueue<K> implements AutoCloseable {
         queueLock.lock();
         try {
             working.remove(key);
-            Priority again = dirty.get(key);
+            Waiting again = dirty.get(key);
             if (again != null) {
-                ready.get(again).add(key);
+                ready.get(again.priority).add(key);
             }
         } finally {
             queueLock.unlock();
@@ -220,6 +249,7 @@ public final class WorkQueue<K> implements AutoCloseable {
         queueLock.lock();
         try {
             closed = true;
+            listener.dropped(dirty.size());
             dirty.clear();
             delayed.clear();
             byDueTime.clear();
@@ -235,11 +265,14 @@ public final class WorkQueue<K> implements AutoCloseable {
         if (closed) {
             return;
         }
-        Priority waiting = dirty.get(key);
-        if (waiting != null && waiting.compareTo(priority) <= 0) {
+        Waiting waiting = dirty.get(key);
+        if (waiting != null && waiting.priority.compareTo(priority) <= 0) {
             return;
         }
-        dirty.put(key, priority);
+        if (waiting == null) {
+            listener.added();
+        }
+        dirty.put(key, new Waiting(priority, waiting == null ? nanoTime.getAsLong() : waiting.sinceNanos));
         if (!working.contains(key)) {
             ready.get(priority).add(key);
         }

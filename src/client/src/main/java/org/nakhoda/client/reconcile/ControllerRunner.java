@@ -141,6 +141,7 @@ public final class ControllerRunner<K> {
             }
             state = State.STARTING;
             queue = queues.get();
+            queue.listen(observer.queueListener(name));
             first = !subscribed;
             subscribed = true;
             relistDue = !first;

@@ -1,6 +1,7 @@
 package org.nakhoda.client.reconcile;
 
 import java.time.Duration;
+import org.nakhoda.client.queue.WorkQueue;
 
 /** Told how control loops fare, for metrics. Calls come from the workers and must be quick. */
 public interface ReconcileObserver {
@@ -19,4 +20,8 @@ public interface ReconcileObserver {
 
     /** @param depth how many keys wait for the controller now */
     void reconciled(String controller, Outcome outcome, Duration took, int depth);
+
+    default WorkQueue.Listener queueListener(String controller) {
+        return WorkQueue.Listener.NONE;
+    }
 }

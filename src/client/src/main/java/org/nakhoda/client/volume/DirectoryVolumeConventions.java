@@ -22,6 +22,8 @@ public final class DirectoryVolumeConventions {
     /** Annotation of a PersistentVolume: a pod has had its directory, so a missing one means lost data. */
     public static final String USED = "nakhoda.org/directory-used";
 
+    public static final String PROVISIONER = "nakhoda.org/node-directory";
+
     private static final String VOLUME = "pvc-";
     private static final String DIRECTORY = "volumes/";
     private static final String ANNOTATIONS = "volumes.nakhoda.org/";

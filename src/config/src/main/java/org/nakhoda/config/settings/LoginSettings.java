@@ -19,7 +19,7 @@ import java.util.TreeMap;
  * @param sessionLifetime and so long after it began in any case
  */
 public record LoginSettings(Duration sessionIdle, Duration sessionLifetime, Oidc oidc) {
-    private static final List<String> ALGORITHMS =
+    public static final List<String> ALGORITHMS =
             List.of("RS256", "RS384", "RS512", "ES256", "ES384", "ES512", "PS256", "PS384", "PS512");
 
     /** The parameters of the authorization request on which the code flow depends. */
@@ -104,7 +104,8 @@ public record LoginSettings(Duration sessionIdle, Duration sessionLifetime, Oidc
                 reader.duration(Setting.SESSION_IDLE), reader.duration(Setting.SESSION_LIFETIME), oidc);
     }
 
-    private static boolean isIssuer(String text) {
+    /** Whether it is an https URL without user, query or fragment, as OpenID Connect requires of an issuer. */
+    public static boolean isIssuer(String text) {
         try {
             URI url = new URI(text);
             return "https".equals(url.getScheme())

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -11,7 +12,8 @@ import org.nakhoda.api.validation.NameValidation;
 import org.nakhoda.api.validation.NodeOwnedLabels;
 
 /** What an agent gives its Node beyond the standard labels. Whatever the API would reject is rejected here, before the start. */
-public record NodeRegistrationSettings(Map<String, String> labels, List<Taint> taints) {
+public record NodeRegistrationSettings(
+        Map<String, String> labels, List<Taint> taints, boolean externalCloudProvider, String providerId) {
     private static final Pattern TAINT =
             Pattern.compile("([^=:]+)(?:=([^=:]*))?:(NoSchedule|PreferNoSchedule|NoExecute)");
 
@@ -26,7 +28,10 @@ public record NodeRegistrationSettings(Map<String, String> labels, List<Taint> t
 
     static NodeRegistrationSettings read(SettingsReader reader, List<String> faults) {
         return new NodeRegistrationSettings(
-                labels(reader.items(Setting.NODE_LABELS), faults), taints(reader.items(Setting.NODE_TAINTS), faults));
+                labels(reader.items(Setting.NODE_LABELS), faults),
+                taints(reader.items(Setting.NODE_TAINTS), faults),
+                reader.oneOf(Setting.CLOUD_PROVIDER, Set.of("none", "external")).equals("external"),
+                reader.text(Setting.PROVIDER_ID));
     }
 
     private static Map<String, String> labels(List<String> items, List<String> faults) {

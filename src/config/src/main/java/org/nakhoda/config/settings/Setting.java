@@ -26,6 +26,13 @@ public enum Setting {
             "",
             Group.NODE,
             "Taints with which the node is first registered, as comma-separated KEY=VALUE:EFFECT or KEY:EFFECT."),
+    CLOUD_PROVIDER(
+            "cloud-provider",
+            "none",
+            Group.NODE,
+            "none, or external to let a cloud controller manager initialize the node and set its addresses."),
+    PROVIDER_ID(
+            "provider-id", "", Group.NODE, "The cloud provider's ID of this machine, for the node's spec.providerID."),
     TLS_SAN(
             "tls-san",
             "",
@@ -274,6 +281,58 @@ public enum Setting {
             "",
             Group.CONTROL_PLANE,
             "Additional JVM options for the master, separated by spaces, such as -Xlog:gc."),
+    SCHEDULER_METRICS_PORT(
+            "scheduler-metrics-port",
+            "",
+            Group.MONITORING,
+            "Port of the scheduler's metrics, or 0 for none. Default: 10259 if api-port is 6443, otherwise 0."),
+    CONTROLLER_METRICS_PORT(
+            "controller-metrics-port",
+            "",
+            Group.MONITORING,
+            "Port of the controllers' metrics, or 0 for none. Default: 10257 if api-port is 6443, otherwise 0."),
+    NODE_METRICS_ADDRESS(
+            "node-metrics-address",
+            "127.0.0.1",
+            Group.MONITORING,
+            "Address on which the metrics of the service proxy (port 10249) and DNS (port 9153) are served without authentication, or none."),
+    AUTHENTICATION_CONFIG(
+            "authentication-config",
+            "",
+            Group.ACCESS,
+            "File with an AuthenticationConfiguration, for JWT issuers and anonymous access."),
+    AUTHORIZATION_CONFIG(
+            "authorization-config",
+            "",
+            Group.ACCESS,
+            "File with an AuthorizationConfiguration, for authorization webhooks."),
+    ADMISSION_CONTROL_CONFIG_FILE(
+            "admission-control-config-file",
+            "",
+            Group.ACCESS,
+            "File with an AdmissionConfiguration, such as PodSecurity's defaults and exemptions."),
+    ENABLE_ADMISSION_PLUGINS(
+            "enable-admission-plugins",
+            "",
+            Group.ACCESS,
+            "Admission plugins to enable in addition to the default ones, comma-separated."),
+    DISABLE_ADMISSION_PLUGINS(
+            "disable-admission-plugins", "", Group.ACCESS, "Default admission plugins to disable, comma-separated."),
+    SERVICE_ACCOUNT_ISSUER(
+            "service-account-issuer",
+            "",
+            Group.ACCESS,
+            "Issuers of service account tokens, comma-separated. New tokens name the first. Default: the URL of the kubernetes Service."),
+    SERVICE_ACCOUNT_JWKS_URI(
+            "service-account-jwks-uri",
+            "",
+            Group.ACCESS,
+            "Public URL of the keys that sign service account tokens. Default: ISSUER/openid/v1/jwks."),
+    API_AUDIENCES(
+            "api-audiences",
+            "",
+            Group.ACCESS,
+            "Audiences of the service account tokens that the API accepts, comma-separated. Default: the issuers."),
     SCHEDULER_CONFIG("scheduler-config", "", Group.CONTROL_PLANE, "File with a KubeSchedulerConfiguration."),
     ENCRYPTION_PROVIDER_CONFIG(
             "encryption-provider-config",
@@ -389,7 +448,9 @@ public enum Setting {
         IMAGES("Images"),
         RESOURCES("Resource management"),
         LOGIN("Console sessions and OpenID Connect"),
+        ACCESS("Authentication, authorization and admission"),
         AUDIT("Audit log"),
+        MONITORING("Monitoring"),
         HOSTED("Application server");
 
         private final String title;

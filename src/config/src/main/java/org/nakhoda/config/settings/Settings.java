@@ -64,6 +64,8 @@ public record Settings(
         Duration historyAge,
         long historySize,
         LoginSettings login,
+        AccessSettings access,
+        MetricsSettings metrics,
         NodeSettings node,
         String logLevel,
         ApplicationServerSettings hosted) {

@@ -95,6 +95,8 @@ final class SettingsReader {
                 duration(Setting.HISTORY_AGE),
                 bytes(Setting.HISTORY_SIZE),
                 LoginSettings.read(this, faults),
+                AccessSettings.read(this, faults),
+                MetricsSettings.read(this, faults),
                 NodeSettings.read(this, faults),
                 oneOf(Setting.LOG_LEVEL, Set.of("DEBUG", "INFO", "WARN", "ERROR")),
                 ApplicationServerSettings.read(this, faults));

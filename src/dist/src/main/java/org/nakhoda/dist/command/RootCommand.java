@@ -38,6 +38,7 @@ import picocli.CommandLine.Command;
             DoctorCommand.class,
             StatusCommand.class,
             LogsCommand.class,
+            MonitoringCommand.class,
             KubeconfigCommand.class,
             CertificateCommand.class,
             BackupCommand.class,

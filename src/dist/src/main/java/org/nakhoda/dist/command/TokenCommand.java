@@ -27,6 +27,8 @@ import picocli.CommandLine.Parameters;
         description = "Create a join token and print the join command for a master, or with --worker for a worker.",
         subcommands = {TokenCommand.Create.class, TokenCommand.Listing.class, TokenCommand.Delete.class})
 final class TokenCommand extends ClusterCommand {
+    private static final String KUBEADM_HELP =
+            "Create a token for a worker with a stock kubelet, and print its `kubeadm join` command.";
     private static final String NODE_NAME_HELP =
             "Limit the token to the worker of this name. Required if its Node already exists.";
 
@@ -36,12 +38,15 @@ final class TokenCommand extends ClusterCommand {
     @Option(names = "--worker", description = "Create a token for a worker.")
     private boolean worker;
 
+    @Option(names = "--kubeadm", description = KUBEADM_HELP)
+    private boolean kubeadm;
+
     @Option(names = "--for-node", paramLabel = "NAME", description = NODE_NAME_HELP)
     private Optional<String> nodeName = Optional.empty();
 
     @Override
     public Integer call() throws Exception {
-        return create(layout(), worker, nodeName, ttl, "created by nakhoda token");
+        return create(layout(), joiner(worker, kubeadm), nodeName, ttl, "created by nakhoda token");
     }
 
     @Command(
@@ -63,12 +68,15 @@ final class TokenCommand extends ClusterCommand {
         @Option(names = "--worker", description = "Create a token for a worker.")
         private boolean worker;
 
+        @Option(names = "--kubeadm", description = KUBEADM_HELP)
+        private boolean kubeadm;
+
         @Option(names = "--for-node", paramLabel = "NAME", description = NODE_NAME_HELP)
         private Optional<String> nodeName = Optional.empty();
 
         @Override
         public Integer call() throws Exception {
-            return create(layout(), worker, nodeName, ttl, description);
+            return create(layout(), joiner(worker, kubeadm), nodeName, ttl, description);
         }
     }
 
@@ -104,16 +112,31 @@ final class TokenCommand extends ClusterCommand {
         }
     }
 
+    private static Joiner joiner(boolean worker, boolean kubeadm) {
+        if (kubeadm) {
+            return Joiner.KUBEADM;
+        }
+        return worker ? Joiner.WORKER : Joiner.MASTER;
+    }
+
     private static Integer create(
-            DataDirectoryLayout layout, boolean worker, Optional<String> nodeName, String ttl, String description)
+            DataDirectoryLayout layout, Joiner joiner, Optional<String> nodeName, String ttl, String description)
             throws Exception {
         Duration lifetime = JoinTokens.lifetime(ttl);
         Settings settings = LocalMaster.settings(layout);
-        Joiner joiner = worker ? Joiner.WORKER : Joiner.MASTER;
-        CaCertHash hash =
-                CaCertHash.of(Pem.certificate(Files.readString(layout.pki().resolve("ca.crt"))));
-        BootstrapToken token = tokens(layout, settings).create(joiner, nodeName, lifetime, description);
-        System.out.println("nakhoda join --token " + token + " --ca-hash " + hash + " " + settings.apiServerForOthers()
+        boolean worker = joiner != Joiner.MASTER;
+        String ca = Files.readString(layout.pki().resolve("ca.crt"));
+        CaCertHash hash = CaCertHash.of(Pem.certificate(ca));
+        JoinTokens tokens = tokens(layout, settings);
+        if (joiner == Joiner.KUBEADM) {
+            tokens.prepareKubeadm(settings, ca);
+        }
+        BootstrapToken token = tokens.create(joiner, nodeName, lifetime, description);
+        String command = joiner == Joiner.KUBEADM
+                ? "kubeadm join " + settings.apiServerForOthers().getAuthority() + " --token " + token
+                        + " --discovery-token-ca-cert-hash " + hash
+                : "nakhoda join --token " + token + " --ca-hash " + hash + " " + settings.apiServerForOthers();
+        System.out.println(command
                 + (worker ? "" : " --control-plane")
                 + nodeName.map(name -> " --node-name " + name).orElse(""));
         System.err.println("Run this command on the new " + (worker ? "worker" : "master") + " within " + ttl + ".");

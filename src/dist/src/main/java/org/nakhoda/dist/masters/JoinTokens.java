@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.nakhoda.api.validation.NameValidation;
+import org.nakhoda.config.settings.Settings;
 import org.nakhoda.host.UserErrorException;
 import org.nakhoda.host.join.BootstrapToken;
 import org.nakhoda.host.join.JoinApiClient;
@@ -43,7 +44,7 @@ public final class JoinTokens {
     public BootstrapToken create(
             BootstrapToken.Joiner joiner, Optional<String> nodeName, Duration lifetime, String description)
             throws UserErrorException, IOException, InterruptedException {
-        if (nodeName.isPresent() && joiner != BootstrapToken.Joiner.WORKER) {
+        if (nodeName.isPresent() && joiner == BootstrapToken.Joiner.MASTER) {
             throw new UserErrorException("--for-node needs --worker: a token for masters cannot be restricted");
         }
         if (nodeName.filter(name -> NameValidation.subdomain(name) != null).isPresent()) {
@@ -55,6 +56,26 @@ public final class JoinTokens {
                 SECRETS,
                 Optional.of(token.asSecret(joiner, nodeName, clock.instant().plus(lifetime), description)));
         return token;
+    }
+
+    /** Creates those of {@link KubeadmObjects} that are missing. Existing ones are the administrator's. */
+    public void prepareKubeadm(Settings settings, String caPem)
+            throws UserErrorException, IOException, InterruptedException {
+        for (JsonNode object : KubeadmObjects.of(
+                settings,
+                caPem,
+                ask("GET", "/version", Optional.empty()).path("gitVersion").asString(""))) {
+            String collection = KubeadmObjects.collection(object);
+            if (!api.callAgain(
+                            "GET",
+                            collection + "/"
+                                    + object.path("metadata").path("name").asString(""),
+                            Optional.empty(),
+                            LIMIT)
+                    .ok()) {
+                ask("POST", collection, Optional.of(object));
+            }
+        }
     }
 
     /** @param id of a token, or the whole token */

@@ -28,7 +28,9 @@ public record BootstrapToken(String id, String secret) {
     /** As what a token's bearer may join. */
     public enum Joiner {
         MASTER("system:bootstrappers:nakhoda:masters"),
-        WORKER("system:bootstrappers:nakhoda:workers");
+        WORKER("system:bootstrappers:nakhoda:workers"),
+        /** A worker with a stock kubelet. Its token also signs the ConfigMap {@code cluster-info}. */
+        KUBEADM(WORKER.group);
 
         private final String group;
 
@@ -76,6 +78,9 @@ public record BootstrapToken(String id, String secret) {
         put(data, "token-id", id);
         put(data, "token-secret", this.secret);
         put(data, "usage-bootstrap-authentication", "true");
+        if (joiner == Joiner.KUBEADM) {
+            put(data, "usage-bootstrap-signing", "true");
+        }
         put(
                 data,
                 "auth-extra-groups",

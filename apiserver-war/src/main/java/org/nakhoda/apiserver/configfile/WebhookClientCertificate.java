@@ -1,4 +1,4 @@
-package org.nakhoda.apiserver.security.audit;
+package org.nakhoda.apiserver.configfile;
 
 import io.fabric8.kubernetes.client.internal.SSLUtils;
 import java.io.ByteArrayInputStream;

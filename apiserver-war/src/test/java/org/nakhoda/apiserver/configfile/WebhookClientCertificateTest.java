@@ -1,4 +1,4 @@
-package org.nakhoda.apiserver.security.audit;
+package org.nakhoda.apiserver.configfile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

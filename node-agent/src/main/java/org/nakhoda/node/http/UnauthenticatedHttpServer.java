@@ -1,4 +1,4 @@
-package org.nakhoda.node.proxy;
+package org.nakhoda.node.http;
 
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.Unpooled;
@@ -11,6 +11,7 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
@@ -22,6 +23,7 @@ import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -30,11 +32,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves load balancers' health checks over plain HTTP. Every pod can reach these ports without credentials, so they share one thread
+ * Serves plain HTTP. Every pod can reach these ports without credentials, so they share one thread
  * and a bounded number of connections, each of which gets one response.
  */
-final class LoadBalancerHealthServer implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(LoadBalancerHealthServer.class);
+public final class UnauthenticatedHttpServer implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(UnauthenticatedHttpServer.class);
 
     private final EventLoopGroup loop =
             new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("health", true), EpollIoHandler.newFactory());
@@ -44,11 +46,18 @@ final class LoadBalancerHealthServer implements AutoCloseable {
      * @param responses by the request's URI; must not block
      * @return closing it closes the port
      */
-    Channel listen(int port, Function<String, FullHttpResponse> responses) throws IOException {
+    public Channel listen(int port, Function<String, FullHttpResponse> responses) throws IOException {
+        return listen(new InetSocketAddress(port), false, responses);
+    }
+
+    /** @param shared whether another process of this user may listen there too */
+    Channel listen(InetSocketAddress address, boolean shared, Function<String, FullHttpResponse> responses)
+            throws IOException {
         ChannelFuture bound = new ServerBootstrap()
                 .group(loop)
                 .channel(EpollServerSocketChannel.class)
                 .option(ChannelOption.SO_REUSEADDR, true)
+                .option(EpollChannelOption.SO_REUSEPORT, shared)
                 .childHandler(new ChannelInitializer<>() {
                     @Override
                     protected void initChannel(Channel channel) {
@@ -56,17 +65,19 @@ final class LoadBalancerHealthServer implements AutoCloseable {
                         channel.pipeline().addLast(new HttpServerCodec(), new Responder(responses));
                     }
                 })
-                .bind(port)
+                .bind(address)
                 .awaitUninterruptibly();
         if (!bound.isSuccess()) {
             throw new IOException(
-                    "cannot listen on port " + port + ": " + bound.cause().getMessage(), bound.cause());
+                    "cannot listen on port " + address.getPort() + ": "
+                            + bound.cause().getMessage(),
+                    bound.cause());
         }
         return bound.channel();
     }
 
     /** Status 200 or 503. */
-    static FullHttpResponse json(boolean healthy, String body) {
+    public static FullHttpResponse json(boolean healthy, String body) {
         FullHttpResponse response = new DefaultFullHttpResponse(
                 HttpVersion.HTTP_1_1,
                 healthy ? HttpResponseStatus.OK : HttpResponseStatus.SERVICE_UNAVAILABLE,
@@ -75,7 +86,7 @@ final class LoadBalancerHealthServer implements AutoCloseable {
         return response;
     }
 
-    static FullHttpResponse empty(HttpResponseStatus status) {
+    public static FullHttpResponse empty(HttpResponseStatus status) {
         return new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, status);
     }
 
@@ -109,10 +120,7 @@ final class LoadBalancerHealthServer implements AutoCloseable {
 
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-            LOG.debug(
-                    "Failed to serve a health check from {}: {}",
-                    context.channel().remoteAddress(),
-                    cause.toString());
+            LOG.debug("Failed to serve a request from {}: {}", context.channel().remoteAddress(), cause.toString());
             context.close();
         }
     }

@@ -1,4 +1,4 @@
-package org.nakhoda.apiserver.security.audit;
+package org.nakhoda.apiserver.configfile;
 
 import java.io.IOException;
 import java.net.URI;
@@ -19,10 +19,10 @@ import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.extension.client.ExtensionClient;
 
 /**
- * Reads the kubeconfig of the audit webhook: the cluster and the user of its current context. Faults quote neither the URL nor
+ * Reads the kubeconfig of a webhook: the cluster and the user of its current context. Faults quote neither the URL nor
  * a credential, for a master that cannot start tells everybody why.
  */
-final class AuditWebhookConfig {
+public final class WebhookKubeconfig {
     private static final List<String> OF_CLUSTER = List.of(
             "server",
             "certificate-authority",
@@ -44,29 +44,29 @@ final class AuditWebhookConfig {
 
     private final Path file;
 
-    private AuditWebhookConfig(Path file) {
+    private WebhookKubeconfig(Path file) {
         this.file = file;
     }
 
     /** @return empty, or of no use, if there were faults */
-    static Optional<AuditWebhook.Server> read(Path file, Executor executor, Consumer<String> faults) {
+    public static Optional<WebhookServer> read(Path file, Executor executor, Consumer<String> faults) {
         return ConfigFileField.read(file, faults)
-                .flatMap(config -> new AuditWebhookConfig(file).server(config, executor));
+                .flatMap(config -> new WebhookKubeconfig(file).server(config, executor));
     }
 
-    private Optional<AuditWebhook.Server> server(ConfigFileField config, Executor executor) {
+    private Optional<WebhookServer> server(ConfigFileField config, Executor executor) {
         return named(config, "context", config.get("current-context")).flatMap(context -> {
             ConfigFileField name = context.get("user");
             Optional<ConfigFileField> user = name.text().isEmpty() ? Optional.empty() : named(config, "user", name);
             user.ifPresent(found -> found.only(OF_USER));
             Optional<KeyManager> identity = user.flatMap(this::identity);
-            Optional<AuditWebhook.Authorization> authorization = user.flatMap(this::authorization);
+            Optional<WebhookServer.Authorization> authorization = user.flatMap(this::authorization);
             return named(config, "cluster", context.get("cluster")).flatMap(cluster -> {
                 cluster.only(OF_CLUSTER);
                 Optional<URI> uri = uri(cluster.get("server"), authorization.isPresent());
                 return client(cluster, identity, executor)
-                        .flatMap(client ->
-                                uri.map(at -> new AuditWebhook.Server(at, client, authorization.orElse(() -> ""))));
+                        .flatMap(
+                                client -> uri.map(at -> new WebhookServer(at, client, authorization.orElse(() -> ""))));
             });
         });
     }
@@ -90,7 +90,7 @@ final class AuditWebhookConfig {
             }
             return Optional.of(uri);
         } catch (URISyntaxException | IllegalArgumentException e) {
-            server.fault("must be a URL such as https://audit.example.org/events");
+            server.fault("must be a URL such as https://webhook.example.org/path");
             return Optional.empty();
         }
     }
@@ -123,8 +123,8 @@ final class AuditWebhookConfig {
         }
     }
 
-    /** A token's file is read for each batch: somebody else renews it. */
-    private Optional<AuditWebhook.Authorization> authorization(ConfigFileField user) {
+    /** A token's file is read for each call: somebody else renews it. */
+    private Optional<WebhookServer.Authorization> authorization(ConfigFileField user) {
         ConfigFileField tokenFile = user.get("tokenFile");
         if (contentOfFile(tokenFile).length > 0) {
             Path renewed = file.resolveSibling(tokenFile.text());

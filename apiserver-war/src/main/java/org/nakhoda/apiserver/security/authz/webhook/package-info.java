@@ -1,0 +1,2 @@
+/** Kubernetes' AuthorizationConfiguration, and the authorization webhooks that it names. */
+package org.nakhoda.apiserver.security.authz.webhook;

@@ -34,6 +34,7 @@ import org.nakhoda.client.reconcile.ControllerRunner;
 import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
+import org.nakhoda.client.write.SafeReferenceLookup;
 import org.nakhoda.controllers.context.ControllerContext;
 
 /**
@@ -54,11 +55,15 @@ public final class NodeLifecycleController implements Reconciler<ObjectName> {
     /** When this process saw the latest renewal of each node's Lease. */
     private final Map<ObjectName, Instant> renewals = new ConcurrentHashMap<>();
 
+    /** The renewal time that the API last showed for each node that seemed overdue. */
+    private final Map<ObjectName, String> confirmedRenewals = new ConcurrentHashMap<>();
+
     private final Map<ObjectName, Instant> nextChecks = new ConcurrentHashMap<>();
     private final AtomicReference<Instant> lastEviction = new AtomicReference<>(Instant.EPOCH);
     private final Informer<Node> nodes;
 
     private final Informer<Pod> pods;
+    private final Informer<Lease> leases;
     private final KubernetesClient client;
     private final EventRecorder events;
     private final Counter evictions;
@@ -70,7 +75,7 @@ public final class NodeLifecycleController implements Reconciler<ObjectName> {
         nodes.index(
                 BY_READINESS,
                 node -> List.of(NodeConditionAndTaintPlan.ready(NodeConditionAndTaintPlan.conditions(node))));
-        Informer<Lease> leases = context.informers().of(Lease.class);
+        this.leases = context.informers().of(Lease.class);
         this.pods = context.informers().of(Pod.class);
         this.client = context.clientFor("node-controller");
         this.events = context.events(client, "node-controller");
@@ -129,6 +134,7 @@ public final class NodeLifecycleController implements Reconciler<ObjectName> {
             heartbeats.remove(key);
             renewals.remove(key);
             nextChecks.remove(key);
+            confirmedRenewals.remove(key);
             return Result.done();
         }
         Node node = found.get();
@@ -139,6 +145,11 @@ public final class NodeLifecycleController implements Reconciler<ObjectName> {
         boolean overdue = !now.isBefore(deadline);
         List<NodeCondition> before = NodeConditionAndTaintPlan.conditions(node);
         List<NodeCondition> conditions = overdue ? NodeConditionAndTaintPlan.silent(before, now) : before;
+        if (!conditions.equals(before) && hasUnseenRenewal(key)) {
+            renewals.put(key, now);
+            nextChecks.put(key, now.plus(GRACE));
+            return Result.done();
+        }
         if (!conditions.equals(before)) {
             node = client.resource(new NodeBuilder(node)
                             .editOrNewStatus()
@@ -156,6 +167,18 @@ public final class NodeLifecycleController implements Reconciler<ObjectName> {
         Instant again = now.plus(recheck);
         nextChecks.put(key, overdue || (!ready && again.isBefore(deadline)) ? again : deadline);
         return Result.done();
+    }
+
+    /** Reads the Lease from the API, so that a watch that lags behind does not make healthy nodes unreachable. */
+    private boolean hasUnseenRenewal(ObjectName node) {
+        Optional<String> current = SafeReferenceLookup.get(
+                        client.resources(Lease.class).inNamespace(LEASES), node.name())
+                .map(NodeLifecycleController::renewTime);
+        Optional<String> cached =
+                leases.get(new ObjectName(LEASES, node.name())).map(NodeLifecycleController::renewTime);
+        return current.isPresent()
+                && !current.equals(cached)
+                && !current.get().equals(confirmedRenewals.put(node, current.get()));
     }
 
     private Heartbeat heartbeat(ObjectName key, Node node, Instant now) {

@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.controllers.LaggingApiServer;
 import org.nakhoda.controllers.context.ControllerContext;
@@ -63,6 +64,34 @@ class NodeLifecycleControllerTest {
         heartbeat();
         assertThat(readyAfter(NodeLifecycleController.GRACE.minusSeconds(1))).isEqualTo("True");
         assertThat(readyAfter(Duration.ofSeconds(1))).isEqualTo("Unknown");
+    }
+
+    @Test
+    void aRenewalThatTheWatchHasNotDeliveredCountsOnce() {
+        heartbeat();
+        api.start(controller.runner());
+        api.catchUp();
+        api.put(new LeaseBuilder()
+                .withNewMetadata()
+                .withNamespace("kube-node-lease")
+                .withName("one")
+                .withUid("lease")
+                .endMetadata()
+                .withNewSpec()
+                .withRenewTime(now.atZone(ZoneOffset.UTC))
+                .endSpec()
+                .build());
+
+        for (String expected : List.of("True", "Unknown")) {
+            now = now.plus(NodeLifecycleController.GRACE);
+            controller.monitorNodes();
+            api.work();
+            assertThat(api.all("/api/v1/nodes")
+                            .get(0)
+                            .at("/status/conditions/0/status")
+                            .asString())
+                    .isEqualTo(expected);
+        }
     }
 
     @Test

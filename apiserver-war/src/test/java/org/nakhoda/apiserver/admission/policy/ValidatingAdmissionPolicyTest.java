@@ -508,6 +508,32 @@ class ValidatingAdmissionPolicyTest {
         assertThat(observed(2).at("/typeChecking").toString()).isEqualTo("{}");
     }
 
+    @Test
+    void a_custom_kind_is_type_checked_too() throws InterruptedException {
+        String definitions = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
+        create(definitions, "tabs." + namespace + ".example.com", """
+                metadata: {name: tabs.%1$s.example.com}
+                spec:
+                  group: %1$s.example.com
+                  scope: Cluster
+                  names: {plural: tabs, kind: Tab}
+                  versions:
+                  - {name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, properties: {spec: {type: object, properties: {size: {type: integer}}}}}}}
+                """.formatted(namespace));
+        create(POLICIES, namespace, """
+                metadata: {name: %1$s}
+                spec:
+                  matchConstraints:
+                    resourceRules: [{operations: [CREATE], apiGroups: [%1$s.example.com], apiVersions: [v1], resources: [tabs]}]
+                  validations: [{expression: "object.spec.size > 1"}, {expression: "object.spec.size < 9"}, {expression: "object.spec.missing > 1"}]
+                """.formatted(namespace));
+
+        assertThat(observed(1).at("/typeChecking/expressionWarnings").findValuesAsString("warning"))
+                .singleElement()
+                .asString()
+                .contains("undefined field 'missing'");
+    }
+
     private JsonNode observed(int generation) throws InterruptedException {
         String watched = POLICIES + "?watch=true&fieldSelector=metadata.name=" + namespace;
         try (WatchReader watch = new WatchReader(admin.watch(watched))) {

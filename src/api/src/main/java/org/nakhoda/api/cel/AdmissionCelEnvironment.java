@@ -94,9 +94,10 @@ public final class AdmissionCelEnvironment {
      */
     public static AdmissionCelEnvironment about(Schema object, boolean hasParams, Optional<Schema> params) {
         SchemaTypes kinds = new SchemaTypes();
-        CelType objects = kinds.ofObject(object, "object");
+        // a type must not have a variable's name: the checker would take object.spec for the type of that name
+        CelType objects = kinds.ofObject(object, "Object");
         CelType parameters =
-                params.map(schema -> kinds.ofObject(schema, "params")).orElse(SimpleType.DYN);
+                params.map(schema -> kinds.ofObject(schema, "Params")).orElse(SimpleType.DYN);
         return new AdmissionCelEnvironment(
                 Dialect.JUDGING,
                 hasParams ? Optional.of(parameters) : Optional.empty(),

@@ -66,7 +66,8 @@ public final class ResourceClaimStatusAuthorization implements AdmissionPlugin {
                     errors.forbidden(
                             STATUS.child("devices"),
                             "changing status.devices requires resource=\"resourceclaims/driver\", verb=\"" + verbs
-                                    + "\" permission for the driver " + driver);
+                                    + "\" permission for the driver " + driver
+                                    + "; it is forbidden, because this user cannot " + verbs.get(0));
                 }
             }
         }

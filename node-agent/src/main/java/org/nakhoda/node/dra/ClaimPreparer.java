@@ -83,6 +83,17 @@ public final class ClaimPreparer {
             note(uid, use.with(shared.get().devices(), boot));
             return;
         }
+        // After a forced deletion, the scheduler may give a new claim the device that the old one's pod still has.
+        Optional<ClaimPreparationRecord> predecessor = uses.all()
+                .filter(other -> other.namespace().equals(use.namespace())
+                        && other.name().equals(use.name())
+                        && !other.uid().equals(use.uid()))
+                .findFirst();
+        if (predecessor.isPresent()) {
+            throw new ResourceClaimException(
+                    "old ResourceClaim with same name %s and different UID %s still exists (previous pod force-deleted?!)"
+                            .formatted(use.name(), predecessor.get().uid()));
+        }
         // a pod whose driver was never there must be free to go without it
         List<DraPluginClient> links = new ArrayList<>();
         for (String driver : use.drivers()) {

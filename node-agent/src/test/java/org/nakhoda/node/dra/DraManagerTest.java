@@ -54,6 +54,7 @@ class DraManagerTest {
     private final Semaphore changes = new Semaphore(0);
     private final CompletableFuture<StreamObserver<HealthReport>> reports = new CompletableFuture<>();
     private volatile String fault = "";
+    private volatile String claim = CLAIM;
     private volatile Instant now = Instant.EPOCH;
 
     @TempDir
@@ -68,7 +69,7 @@ class DraManagerTest {
         @Override
         public Optional<ResourceClaim> claim(String namespace, String name) {
             return Optional.of(
-                    ClientSerialization.lean().unmarshal(Yaml.parse(CLAIM).toString(), ResourceClaim.class));
+                    ClientSerialization.lean().unmarshal(Yaml.parse(claim).toString(), ResourceClaim.class));
         }
 
         @Override
@@ -198,6 +199,16 @@ class DraManagerTest {
         fault = "";
         preparations.unprepare("first");
         assertThat(calls).containsExactly("Prepare", "Unprepare", "Unprepare");
+    }
+
+    @Test
+    void a_replaced_claim_waits_until_the_old_one_is_unprepared() throws Exception {
+        preparations.prepare(pod("first"));
+        claim = CLAIM.replace("uid: u}", "uid: new}");
+
+        assertThatThrownBy(() -> preparations.prepare(pod("second")))
+                .hasMessageContaining("different UID u still exists");
+        assertThat(calls).containsExactly("Prepare");
     }
 
     private String health() {

@@ -73,8 +73,10 @@ public final class KubeletVolumePaths {
     void show(String uid, Plugin plugin, String name, Path source) throws IOException {
         Path target = path(uid, plugin, name);
         if (!Files.isSameFile(Files.createDirectories(target), source)) {
-            // As a slave, so that unmounting it never unmounts something in the source.
-            HostCommand.run("mount", "--bind", "--make-slave", source.toString(), target.toString());
+            // As a slave, so that unmounting it never unmounts something in the source. And shared, because a
+            // slave of a private mount is private, and then a backup tool's pod could not mount it with
+            // HostToContainer.
+            HostCommand.run("mount", "--bind", "--make-slave", "--make-shared", source.toString(), target.toString());
         }
     }
 

@@ -60,6 +60,26 @@ class VolumesIT {
         in("wait pod/db --for=condition=Ready --timeout=120s");
     }
 
+    /** As Velero's pods do. */
+    private void assertThatABackupPodCanMount(String volume) {
+        kubectl.apply("""
+                apiVersion: v1
+                kind: Pod
+                metadata: {name: backup, namespace: %s}
+                spec:
+                  terminationGracePeriodSeconds: 1
+                  containers: [{name: main, image: %s, volumeMounts: [{name: data, mountPath: /data, mountPropagation: HostToContainer}]}]
+                  volumes: [{name: data, hostPath: {path: '%s/node/kubelet/pods/%s/volumes/kubernetes.io~local-volume/%s'}}]
+                """.formatted(
+                        namespace,
+                        Manifests.IMAGE,
+                        TestCluster.shared().data(),
+                        in("get pod db -o jsonpath={.metadata.uid}"),
+                        volume));
+        eventually(() -> assertThat(in("exec backup -- ls /data")).isEqualTo("kept"));
+        in("delete pod backup");
+    }
+
     @Test
     void a_claim_that_says_only_its_size_keeps_its_data_from_pod_to_pod_and_takes_it_along() {
         kubectl.apply("""
@@ -77,6 +97,7 @@ class VolumesIT {
 
         assertThat(in("exec db -- ls /data")).isEqualTo("kept");
         String volume = in("get pvc data -o jsonpath={.spec.volumeName}");
+        assertThatABackupPodCanMount(volume);
         in("delete pod db");
         in("delete pvc data");
         eventually(() ->

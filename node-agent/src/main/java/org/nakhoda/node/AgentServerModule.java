@@ -24,6 +24,7 @@ import org.nakhoda.node.server.ExecStdinDrainer;
 import org.nakhoda.node.server.NodeAndPodInfoEndpoints;
 import org.nakhoda.node.server.PodLookup;
 import org.nakhoda.node.server.RevokedCertificateGuard;
+import org.nakhoda.node.server.RunningPodsEndpoint;
 import org.nakhoda.node.server.StreamingEndpoints;
 import org.nakhoda.node.server.SystemLogsEndpoint;
 import org.nakhoda.node.server.TokenAuthorizer;
@@ -81,6 +82,7 @@ final class AgentServerModule {
                         settings.node().systemLogs(), settings.dataDir().resolve("logs"), Path.of("/var/log")),
                 new CheckpointEndpoint(
                         pods, reader, cri, settings.node().kubeletDir().resolve("checkpoints"), clock),
+                new RunningPodsEndpoint(cri),
                 ConfigzEndpoint.of(
                         settings, parts.files.logs(), around.runtime().systemdCgroups()),
                 client.getKubernetesSerialization());

@@ -53,6 +53,7 @@ import org.nakhoda.node.objects.ApiReferencedObjects;
 import org.nakhoda.node.plugin.PluginWatcher;
 import org.nakhoda.node.pod.PodStatusSink;
 import org.nakhoda.node.pod.PodWorkers;
+import org.nakhoda.node.pod.TerminationCountingStatusSink;
 import org.nakhoda.node.registration.NodeRegistration;
 import org.nakhoda.node.runtime.PodLifecycleEventGenerator;
 import org.nakhoda.node.server.AgentServer;
@@ -141,7 +142,11 @@ final class NodeAgent implements AutoCloseable {
                 .ifPresent(address -> opened(new MetricsServer(
                         address,
                         MetricsSettings.PROXY_PORT,
-                        () -> network.metrics().scrape() + metrics.scrape())));
+                        Map.of(
+                                "/metrics",
+                                () -> network.metrics().scrape() + metrics.scrape(),
+                                "/proxyMode",
+                                () -> "nftables"))));
         Informer<Pod> podInformer = informers.selected(Pod.class, Map.of("spec.nodeName", settings.nodeName()));
         Informer<Service> services = informers.of(Service.class);
         Informer<Node> nodes = informers.selected(Node.class, Map.of("metadata.name", settings.nodeName()));
@@ -150,7 +155,8 @@ final class NodeAgent implements AutoCloseable {
         RuntimeInfo runtime = RuntimeInfo.await(cri);
 
         PodStatusWriter writer = opened(new PodStatusWriter(client, executor));
-        PodStatusSink statuses = new MirrorPodStatusSink(client, writer, podInformer, () -> own(nodes), executor);
+        PodStatusSink statuses = new TerminationCountingStatusSink(
+                new MirrorPodStatusSink(client, writer, podInformer, () -> own(nodes), executor), metrics);
         ApiReferencedObjects objects =
                 new ApiReferencedObjects(client, services, () -> allocatable(own(nodes)), () -> own(nodes), clock);
         podInformer.onChange(

@@ -9,6 +9,9 @@ import java.util.stream.DoubleStream;
 
 /** Counts and durations of the agent's operations since it started. The sorts of a kind are few, and never the names of pods. */
 public final class OperationMetrics {
+    /** The sort of a pod that has a user namespace. */
+    public static final String USER_NAMESPACE = "user-namespace";
+
     private final Map<Key, DurationHistogram> counters = new ConcurrentHashMap<>();
 
     private record Key(Kind kind, String sort) {}
@@ -25,6 +28,10 @@ public final class OperationMetrics {
         RELIST_INTERVAL,
         /** A change of a pod's cgroup. */
         CGROUP,
+        /** An attempt to start a sandbox. */
+        SANDBOX,
+        SANDBOX_FAILURE,
+        CONTAINER_FAILURE,
         EVICTION
     }
 
@@ -40,7 +47,7 @@ public final class OperationMetrics {
                         0.5, 1, 2, 3, 4, 5, 6, 8, 10, 20, 30, 45, 60, 120, 180, 240, 300, 360, 480, 600, 900, 1200,
                         1800, 2700, 3600);
             case POD_TURN, CGROUP, RELIST, RELIST_INTERVAL -> DurationHistogram.USUAL;
-            case RUNTIME_FAILURE, EVICTION -> DurationHistogram.between();
+            case RUNTIME_FAILURE, SANDBOX, SANDBOX_FAILURE, CONTAINER_FAILURE, EVICTION -> DurationHistogram.between();
         };
     }
 

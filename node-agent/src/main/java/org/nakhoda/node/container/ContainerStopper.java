@@ -74,9 +74,14 @@ public final class ContainerStopper {
         Optional.ofNullable(ahead.remove(uid)).ifPresent(hooks -> hooks.values().forEach(hook -> hook.cancel(true)));
     }
 
-    /** @param address of the pod */
-    public void stop(Pod pod, RuntimeContainer container, String message, Duration grace, String address) {
-        Instant deadline = clock.instant().plus(grace);
+    /**
+     * @param from when the grace period begins. With the caller's time, a delay on the way here cannot look like a shortened grace
+     *     period, which would cut the hook short.
+     * @param address of the pod
+     */
+    public void stop(
+            Pod pod, RuntimeContainer container, String message, Instant from, Duration grace, String address) {
+        Instant deadline = from.plus(grace);
         Instant before = deadlines.get(container.id());
         if (before != null && !deadline.isBefore(before.minusSeconds(1))) {
             return;

@@ -9,6 +9,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.nakhoda.api.networking.KubeDnsEndpointSlice;
 import org.nakhoda.api.retry.Backoff;
@@ -71,7 +72,8 @@ public final class DnsProcess implements AutoCloseable {
             ProcessMetrics.register(metrics);
             Optional<MetricsServer> metricsServer = settings.metrics()
                     .nodeAddress()
-                    .map(address -> new MetricsServer(address, MetricsSettings.DNS_PORT, metrics::scrape));
+                    .map(address ->
+                            new MetricsServer(address, MetricsSettings.DNS_PORT, Map.of("/metrics", metrics::scrape)));
             try {
                 process.serve();
             } finally {

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.nakhoda.client.meta.Timestamps;
 import org.nakhoda.client.pod.PodResourceRequirements;
+import org.nakhoda.node.activity.OperationMetrics;
 import org.nakhoda.node.container.ContainerStartException;
 import org.nakhoda.node.container.ContainerStarter;
 import org.nakhoda.node.container.CriContainerConfigBuilder;
@@ -196,6 +197,7 @@ final class PodSync {
     /** @return when to try again, if it failed */
     private Optional<Duration> newSandbox(PodWorkerState state, Pod pod, PodRuntimeState runtime, Instant now)
             throws IOException {
+
         int attempt = runtime.sandbox().map(old -> old.attempt() + 1).orElse(0);
         try {
             Optional<String> fault = services.sandboxes().networkFault(pod);
@@ -218,10 +220,13 @@ final class PodSync {
                             state.identity.uid(),
                             PodResourceRequirements.of(pod.getSpec()).qosClass());
             services.cgroups().limitHugePages(pod, MachineInfo.hugePages());
+            services.activity().happened(OperationMetrics.Kind.SANDBOX, sort(pod));
             services.sandboxes().run(pod, attempt, parent);
             state.sandboxRetries.reset();
             return Optional.empty();
         } catch (CriException | SandboxManager.NoHandlerException e) {
+            services.activity().happened(OperationMetrics.Kind.SANDBOX_FAILURE, sort(pod));
+
             if (!(e instanceof CriException ofRuntime && ofRuntime.kind() == CriException.Kind.UNAVAILABLE)) {
                 String message = "Failed to create pod sandbox: " + e.getMessage();
                 services.events().warning(pod, "", "FailedCreatePodSandBox", message);
@@ -230,6 +235,10 @@ final class PodSync {
             state.sandboxRetryAt = now.plus(delay);
             return Optional.of(delay);
         }
+    }
+
+    private static String sort(Pod pod) {
+        return Boolean.FALSE.equals(pod.getSpec().getHostUsers()) ? OperationMetrics.USER_NAMESPACE : "";
     }
 
     /** @return when to look again */
@@ -247,7 +256,7 @@ final class PodSync {
         }
         for (PodPlan.Stop stop : plan.stops()) {
             Duration grace = stop.grace().orElse(PodSpecs.grace(pod));
-            services.stops().stop(pod, stop.container(), stop.reason(), grace, address);
+            services.stops().stop(pod, stop.container(), stop.reason(), now, grace, address);
         }
         Duration again = REFRESH;
         noteBackoffs(state, pod, plan);
@@ -348,6 +357,7 @@ final class PodSync {
             }
             return Optional.empty();
         } catch (ContainerStartException e) {
+            services.activity().happened(OperationMetrics.Kind.CONTAINER_FAILURE, sort(pod));
             LOG.debug("Pod {}: failed to start container {}: {}", state.identity, name, e.getMessage());
             state.waiting.put(name, new WaitingReason(e.reason(), e.getMessage()));
             latest.filter(RuntimeContainer::exited).ifPresent(ended -> services.backoff()

@@ -87,7 +87,7 @@ final class PodTeardown {
         List<RuntimeContainer> next = nextToStop(pod, runtime.alive(), state.forced || left.isNegative());
         for (RuntimeContainer container : runtime.alive()) {
             if (next.contains(container)) {
-                services.stops().stop(pod, container, "Stopping container " + container.name(), grace, address);
+                services.stops().stop(pod, container, "Stopping container " + container.name(), now, grace, address);
             } else {
                 services.stops().beginHook(pod, container, grace, address);
             }

@@ -22,12 +22,15 @@ final class ProxyHealthz implements AutoCloseable {
     private static final String TO_BE_DELETED = "ToBeDeletedByClusterAutoscaler";
 
     private final BooleanSupplier well;
+    private final Supplier<Instant> lastUpdated;
     private final Supplier<Optional<Node>> node;
     private final UnauthenticatedHttpServer server = new UnauthenticatedHttpServer();
 
     /** @throws IOException if the port cannot be opened */
-    ProxyHealthz(int port, BooleanSupplier well, Supplier<Optional<Node>> node) throws IOException {
+    ProxyHealthz(int port, BooleanSupplier well, Supplier<Instant> lastUpdated, Supplier<Optional<Node>> node)
+            throws IOException {
         this.well = well;
+        this.lastUpdated = lastUpdated;
         this.node = node;
         try {
             server.listen(port, this::respond);
@@ -57,6 +60,7 @@ final class ProxyHealthz implements AutoCloseable {
         boolean healthy = well.getAsBoolean();
         String now = Instant.now().toString();
         String body = Json.object()
+                .put("lastUpdated", lastUpdated.get().toString())
                 .put("currentTime", now)
                 .put("healthy", healthy)
                 .put("nodeEligible", eligible)

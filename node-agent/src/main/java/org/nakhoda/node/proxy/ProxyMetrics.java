@@ -35,6 +35,7 @@ final class ProxyMetrics {
 
     private final InstantSource clock;
     private final Instant started;
+    private volatile Instant lastSynced = Instant.EPOCH;
     private final Histogram syncs;
     private final Histogram programming;
     private final Gauge lastSync;
@@ -88,6 +89,7 @@ final class ProxyMetrics {
     /** @param began when the update read the changes that it has applied */
     void synced(List<IpRange.Family> families, Instant began) {
         Instant now = clock.instant();
+        lastSynced = now;
         for (IpRange.Family family : families) {
             syncs.labelValues(label(family)).observe(seconds(began, now));
             lastSync.labelValues(label(family)).set(now.toEpochMilli() / 1000.0);
@@ -101,6 +103,10 @@ final class ProxyMetrics {
 
     void failed(List<IpRange.Family> families) {
         families.forEach(family -> failures.labelValues(label(family)).inc());
+    }
+
+    Instant lastSynced() {
+        return lastSynced;
     }
 
     private static double seconds(Instant from, Instant to) {

@@ -254,6 +254,7 @@ public final class ServiceProxy implements AutoCloseable {
             ProxyHealthz opened = new ProxyHealthz(
                     ProxyHealthz.PORT,
                     () -> !behind(),
+                    metrics::lastSynced,
                     () -> ownNode.get(ObjectName.clusterScoped(settings.nodeName())));
             synchronized (lock) {
                 nodeHealth = Optional.of(opened);

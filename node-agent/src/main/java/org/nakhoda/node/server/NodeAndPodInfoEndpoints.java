@@ -30,6 +30,7 @@ public final class NodeAndPodInfoEndpoints {
     private final StatsEndpoints stats;
     private final SystemLogsEndpoint system;
     private final CheckpointEndpoint checkpoints;
+    private final RunningPodsEndpoint running;
     private final String config;
     private final KubernetesSerialization serialization;
 
@@ -39,6 +40,7 @@ public final class NodeAndPodInfoEndpoints {
             StatsEndpoints stats,
             SystemLogsEndpoint system,
             CheckpointEndpoint checkpoints,
+            RunningPodsEndpoint running,
             String config,
             KubernetesSerialization serialization) {
         this.pods = pods;
@@ -46,6 +48,7 @@ public final class NodeAndPodInfoEndpoints {
         this.stats = stats;
         this.system = system;
         this.checkpoints = checkpoints;
+        this.running = running;
         this.config = config;
         this.serialization = serialization;
     }
@@ -57,6 +60,7 @@ public final class NodeAndPodInfoEndpoints {
             case CONTAINER_LOGS -> logs.answer(channel, route);
             case HEALTH -> send(channel, PLAIN, "ok");
             case PODS -> send(channel, JSON, serialization.asJson(list()));
+            case RUNNING_PODS -> send(channel, JSON, serialization.asJson(running.list()));
             case CONFIG -> send(channel, JSON, config);
             case METRICS -> send(channel, METRICS, stats.metrics());
             case RESOURCE_METRICS -> send(channel, METRICS, stats.resources());

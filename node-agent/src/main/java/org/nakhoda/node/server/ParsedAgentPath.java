@@ -17,6 +17,7 @@ record ParsedAgentPath(Endpoint endpoint, List<String> segments, QueryParameters
     enum Endpoint {
         HEALTH("/healthz(?:/ping|/syncloop)?", "healthz", "proxy"),
         PODS("/pods/?", "pods", "proxy"),
+        RUNNING_PODS("/runningpods/?", "pods", "proxy"),
         CONFIG("/configz", "configz", "proxy"),
         METRICS("/metrics", "metrics"),
         RESOURCE_METRICS("/metrics/resource", "metrics"),

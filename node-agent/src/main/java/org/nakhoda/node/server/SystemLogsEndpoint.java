@@ -39,6 +39,9 @@ public record SystemLogsEndpoint(boolean allowed, Path own, Path system) {
             throw HttpErrorException.badRequest("query is given more than once; request one service or file at a time");
         }
         Optional<String> name = parameters.text("query");
+        if (name.isEmpty() && !parameters.all("query").isEmpty()) {
+            throw HttpErrorException.badRequest("query is empty; name a service or a file");
+        }
         if (name.isEmpty()) {
             plain(below("/" + String.join("/", route.segments())), sink);
         } else if (name.get().contains("/")) {

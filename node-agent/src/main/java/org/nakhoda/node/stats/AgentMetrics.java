@@ -35,6 +35,8 @@ public record AgentMetrics(
                         "kubelet_runtime_operations_errors_total", "Number of failed container runtime operations."),
                 Kind.RUNTIME_FAILURE,
                 OPERATION);
+        starts(text);
+
         time(
                 text,
                 "kubelet_runtime_operations_duration_seconds",
@@ -83,6 +85,32 @@ public record AgentMetrics(
         text.gauge("process_start_time_seconds", "Start time of the process, in seconds since the Unix epoch.")
                 .sample(Labels.EMPTY, started.getEpochSecond());
         return text.toString();
+    }
+
+    private void starts(PrometheusText text) {
+        text.counter("kubelet_started_pods_total", "Attempts to start a pod's sandbox.")
+                .sample(Labels.EMPTY, total(Kind.SANDBOX));
+        text.counter("kubelet_started_pods_errors_total", "Failed attempts to start a pod's sandbox.")
+                .sample(Labels.EMPTY, total(Kind.SANDBOX_FAILURE));
+        text.counter("kubelet_started_user_namespaced_pods_total", "Attempts to start a pod with a user namespace.")
+                .sample(Labels.EMPTY, withUserNamespace(Kind.SANDBOX));
+        text.counter(
+                        "kubelet_started_user_namespaced_pods_errors_total",
+                        "Failures to start the sandbox or a container of such a pod.")
+                .sample(
+                        Labels.EMPTY,
+                        withUserNamespace(Kind.SANDBOX_FAILURE) + withUserNamespace(Kind.CONTAINER_FAILURE));
+    }
+
+    private long total(Kind kind) {
+        return activity.of(kind).values().stream()
+                .mapToLong(DurationHistogram::count)
+                .sum();
+    }
+
+    private long withUserNamespace(Kind kind) {
+        DurationHistogram times = activity.of(kind).get(OperationMetrics.USER_NAMESPACE);
+        return times == null ? 0 : times.count();
     }
 
     private void count(PrometheusText.Family family, Kind kind, String label) {

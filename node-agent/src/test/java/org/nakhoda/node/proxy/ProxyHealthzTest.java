@@ -11,6 +11,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +35,7 @@ class ProxyHealthzTest {
 
     @BeforeEach
     void open() throws IOException {
-        health = new ProxyHealthz(port, well::get, () -> Optional.ofNullable(node.get()));
+        health = new ProxyHealthz(port, well::get, () -> Instant.EPOCH, () -> Optional.ofNullable(node.get()));
     }
 
     @AfterEach

@@ -158,6 +158,7 @@ class AgentServerTest {
                         figures,
                         new SystemLogsEndpoint(false, file, file),
                         new CheckpointEndpoint(NO_PODS, reader, cri, file, clock),
+                        new RunningPodsEndpoint(cri),
                         "{}",
                         new KubernetesSerialization()),
                 new StreamingEndpoints(NO_PODS, reader, cri),

@@ -60,10 +60,18 @@ class MetricsIT {
                         "kubelet_cgroup_manager_duration_seconds_bucket",
                         "storage_operation_duration_seconds_bucket",
                         "volume_manager_total_volumes",
+                        "kubelet_started_pods_total",
                         "kubelet_server_expiration_renew_errors 0"));
         for (int port : List.of(6443, 10250, 10257, 10259)) {
             assertThat(get(node + ":" + port + "/metrics/slis", token)).contains("kubernetes_healthcheck{");
         }
+        eventually(() -> assertThat(kubectl.ok("get --raw /api/v1/nodes/node-a/proxy/runningpods/"))
+                .contains(namespace));
+        kubectl.ok("-n %s run failing --image %s --restart Never --command -- false", namespace, Manifests.IMAGE);
+        eventually(
+                () -> assertThat(get(node + ":10250/metrics", token))
+                        .contains(
+                                "kubelet_terminated_containers_total{container_type=\"container\",exit_code=\"1\",reason=\"Error\"}"));
         assertThat(get(node + ":6443/metrics", token))
                 .containsPattern("apiserver_client_certificate_expiration_seconds_count [1-9]");
         eventually(() -> assertThat(get("http://127.0.0.1:10249/metrics", ""))

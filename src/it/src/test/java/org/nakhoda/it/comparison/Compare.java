@@ -23,6 +23,7 @@ public final class Compare {
         try (LiveServer ours = new LiveServer(Path.of(arguments[0]));
                 LiveServer theirs = new LiveServer(Path.of(arguments[1]))) {
             new Round(ours, theirs, named.and(question -> question.isAmong(share)), report).run(recording::add);
+            new CustomResourceRound(ours, theirs, report).run(named.and(question -> question.isAmong(share)));
             try (Tenants here = Tenants.at(ours, Path.of(arguments[0]));
                     Tenants there = Tenants.at(theirs, Path.of(arguments[1]))) {
                 new AccessRound(here, there, named, access).run(accessRecording::add);

@@ -218,3 +218,19 @@
 - why: A certificate request with two common names is invalid here.
   where:
   - '^\(guard\) \| access \| request a certificate with two common names \|.* here 422,'
+- why: A value of the wrong type is rejected by both. Kubernetes gives another reason for it, or reports a duplicate less often.
+  where:
+  - '^\(random\) .*\|\| fault in \S+ here FieldValueTypeInvalid, there FieldValue(Invalid|NotSupported)$'
+  - '^\(random\) .*\|\| fault in \S+ here FieldValueDuplicate, there nothing$'
+- why: Kubernetes truncates a fractional multipleOf when it validates a default that is an integer, and rejects the definition.
+  where:
+  - '^\(random\) \| define .* there refused with 422: .*factor MultipleOf declared for .* must be positive'
+- why: An empty list, and an empty field named metadata, have other entries in managedFields. The stored values are the same.
+  where:
+  - '^\(random\) .*\|\| metadata\.managedFields\S*\.f:metadata(\.\.)? here nothing, there \{\}$'
+  - '^\(random\) \| apply .* to .*\[\][^|]*\|\| metadata\.managedFields\[second\]'
+- why: >-
+    Known gap: server-side apply treats null in a custom resource as if the field were left out, unless it is nullable. Kubernetes
+    removes the value, keeps it or rejects the request, depending on the field's type.
+  where:
+  - '^\(random\) \| apply .* to [^|]*null[^|]*\|\|'

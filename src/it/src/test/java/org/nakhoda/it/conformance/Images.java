@@ -30,6 +30,11 @@ final class Images {
             Map.entry("glibc-dns-testing", new Recipe(SHELL, "system")),
             Map.entry("nonroot", new Recipe("\"User\": \"1234\", " + SHELL, "busybox")),
             Map.entry("nonewprivs", new Recipe("\"Cmd\": [\"nnp\"]", "busybox", "nonewprivs")),
+            Map.entry("hostpathplugin", new Recipe(SHELL, "busybox", "socket-proxy")),
+            Map.entry(
+                    "regression-issue-74839",
+                    new Recipe("\"Entrypoint\": [\"/regression-issue-74839\"]", "busybox", "regression-issue-74839")),
+            Map.entry("distroless-iptables", new Recipe(SHELL, "system")),
             Map.entry("etcd", new Recipe(SHELL, "system", "etcd")),
             Map.entry(
                     "sample-apiserver",
@@ -43,7 +48,7 @@ final class Images {
 
     private Images() {}
 
-    /** @param wanted all images that any of Kubernetes' tests pulls; those that no conformance test runs are passed over */
+    /** @param wanted all images that any of Kubernetes' tests pulls; those without a recipe are passed over */
     static void push(Path built, List<String> wanted, TestRegistry registry) throws IOException {
         Path archive = built.resolve("image.tar");
         for (String image : wanted) {

@@ -21,6 +21,7 @@ public final class Machine {
     private final int number;
     private final Shell shell;
     private volatile String address;
+    private volatile String ipv6Address = "";
 
     public Machine(int number, Network network) {
         this(number, network, Map.of());
@@ -43,6 +44,10 @@ public final class Machine {
 
     public String address() {
         return address;
+    }
+
+    void useIpv6Address(String added) {
+        ipv6Address = added;
     }
 
     void movedTo(String newAddress) {
@@ -75,7 +80,7 @@ public final class Machine {
                                 "--node-name",
                                 name(),
                                 "--node-address",
-                                address(),
+                                ipv6Address.isEmpty() ? address() : address() + "," + ipv6Address,
                                 "--cgroup-root",
                                 name().replace("-", "")))
                 .toList());

@@ -36,10 +36,23 @@ public final class Machines implements AutoCloseable {
 
     /** @param environment of all programs on all machines */
     public static Machines start(int workers, Map<String, String> environment) {
+        return start(workers, environment, false);
+    }
+
+    /** Nodes have an IPv6 address too. */
+    public static Machines startDualStack(int workers, Map<String, String> environment) {
+        return start(workers, environment, true);
+    }
+
+    private static Machines start(int workers, Map<String, String> environment, boolean ipv6) {
         assumeTrue("root".equals(System.getProperty("user.name")), "nodes with real containers need root");
         Machines machines = new Machines(1 + workers, environment);
         try {
             machines.all.parallelStream().forEach(Machine::purge);
+            if (ipv6) {
+                machines.all.forEach(
+                        machine -> machine.useIpv6Address(machines.network.addIpv6Address(machine.number())));
+            }
             machines.master().start(DUAL_STACK).orFail();
             machines.workers().parallelStream().forEach(machines::join);
             return machines;

@@ -78,6 +78,14 @@ public final class Network implements AutoCloseable {
                 .orFail();
         inside.run("ip", "link", "set", "uplink", "up").orFail();
     }
+    /** Gives a machine an IPv6 address too, and returns it. */
+    public String addIpv6Address(int number) {
+        String address = "fd00:30:77::" + number;
+        inside(number)
+                .run("ip", "address", "add", address + "/64", "dev", "uplink", "nodad")
+                .orFail();
+        return address;
+    }
 
     public static String namespace(int number) {
         return "nkm-" + number;

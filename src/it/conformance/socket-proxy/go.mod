@@ -1,0 +1,3 @@
+module nakhoda.org/it/conformance/socket-proxy
+
+go 1.22

@@ -15,6 +15,7 @@
     <!-- the tags of tests that only the long round and run-servers run -->
     <test.left.out>long,servers</test.left.out>
     <test.one.runtime>true</test.one.runtime>
+    <operator-sdk.version>5.3.2</operator-sdk.version>
   </properties>
 
   <dependencies>
@@ -69,6 +70,18 @@
       <groupId>io.kubernetes</groupId>
       <artifactId>client-java</artifactId>
       <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.javaoperatorsdk</groupId>
+      <artifactId>operator-framework-core</artifactId>
+      <version>${operator-sdk.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>io.fabric8</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.jboss.arquillian.junit5</groupId>

@@ -1,6 +1,8 @@
 package org.nakhoda.apiserver.registry;
 
+import org.nakhoda.api.catalogue.JsonTreeAccessors;
 import org.nakhoda.api.catalogue.Strategy;
+import org.nakhoda.api.core.PodLevelResourceDefaults;
 import org.nakhoda.api.core.PodResizeValidation;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -25,7 +27,12 @@ final class PodResizeHandler extends PartialUpdateSubresourceHandler {
         if (wanted.get("spec") instanceof ObjectNode spec) {
             pod.set("spec", spec.deepCopy());
         }
+        // a client that does not know pod-level resources leaves them out
+        if (pod.get("spec") instanceof ObjectNode spec && !spec.has("resources")) {
+            JsonTreeAccessors.carry((ObjectNode) current.get("spec"), spec, "resources");
+        }
         strategy.setDefaults(pod);
+        PodLevelResourceDefaults.apply(pod);
         strategy.prepareForUpdate(pod, current);
         ValidationErrors.check(call.type(), call.name(), errors -> {
             errors.addNew(pod, current, strategy::validate);

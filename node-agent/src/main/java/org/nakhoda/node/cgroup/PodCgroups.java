@@ -140,7 +140,7 @@ public final class PodCgroups {
             EffectivePodResources needs = PodResourceRequirements.of(pod.getSpec());
             HugePageLimits.set(
                     root,
-                    path(pod.getMetadata().getUid(), needs.qosClass()),
+                    path(pod.getMetadata().getUid(), PodResourceRequirements.qosClass(pod)),
                     ofMachine.keySet().stream().collect(Collectors.toMap(size -> size, size -> needs.requests()
                             .get(size.resource())
                             .value())));

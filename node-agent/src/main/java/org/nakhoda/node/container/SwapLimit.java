@@ -48,7 +48,7 @@ public record SwapLimit(boolean accounted, boolean limited, LongSupplier capacit
     private long share(Pod pod, Container container, long memory) {
         Requirements own = PodResourceRequirements.requirements(container);
         long request = own.requests().get("memory").value();
-        boolean may = PodResourceRequirements.of(pod.getSpec()).qosClass() == QosClass.BURSTABLE
+        boolean may = PodResourceRequirements.qosClass(pod) == QosClass.BURSTABLE
                 && !PodSpecs.isCritical(pod)
                 && request != own.limits().get("memory").value()
                 && request <= memory;

@@ -99,7 +99,7 @@ public final class NodePressureConditions {
         boolean taken = conditions.isEmpty()
                 || PodSpecs.isCritical(pod)
                 || (conditions.equals(Set.of(PressureCondition.MEMORY))
-                        && (PodResourceRequirements.of(pod.getSpec()).qosClass() != QosClass.BEST_EFFORT
+                        && (PodResourceRequirements.qosClass(pod) != QosClass.BEST_EFFORT
                                 || Tolerations.tolerate(
                                         pod.getSpec().getTolerations(),
                                         new TaintBuilder()

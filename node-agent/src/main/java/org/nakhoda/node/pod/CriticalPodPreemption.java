@@ -14,7 +14,7 @@ import org.nakhoda.node.status.PodStatusInputs;
 /** Chooses the pods to evict for a critical pod for which no scheduler has made room. Pure. */
 public final class CriticalPodPreemption {
     private static final Comparator<Pod> DEAREST_FIRST = Comparator.<Pod>comparingInt(
-                    pod -> switch (PodResourceRequirements.of(pod.getSpec()).qosClass()) {
+                    pod -> switch (PodResourceRequirements.qosClass(pod)) {
                         case GUARANTEED -> 0;
                         case BURSTABLE -> 1;
                         case BEST_EFFORT -> 2;

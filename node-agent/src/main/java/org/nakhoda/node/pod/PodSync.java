@@ -215,10 +215,7 @@ final class PodSync {
             for (RuntimeSandbox old : runtime.sandboxes()) {
                 services.cri().stopPodSandbox(old.id());
             }
-            String parent = services.cgroups()
-                    .parent(
-                            state.identity.uid(),
-                            PodResourceRequirements.of(pod.getSpec()).qosClass());
+            String parent = services.cgroups().parent(state.identity.uid(), PodResourceRequirements.qosClass(pod));
             services.cgroups().limitHugePages(pod, MachineInfo.hugePages());
             services.activity().happened(OperationMetrics.Kind.SANDBOX, sort(pod));
             services.sandboxes().run(pod, attempt, parent);
@@ -323,8 +320,7 @@ final class PodSync {
         int attempt = latest.map(c -> c.attempt() + 1).orElseGet(() -> attemptsReported(pod, name));
         int round = new PodRestartRound(pod, runtime).number();
         RuntimeSandbox sandbox = runtime.readySandbox().orElseThrow();
-        String parent = services.cgroups()
-                .parent(uid, PodResourceRequirements.of(pod.getSpec()).qosClass());
+        String parent = services.cgroups().parent(uid, PodResourceRequirements.qosClass(pod));
         ContainerStarter.SandboxTarget place = new ContainerStarter.SandboxTarget(
                 sandbox.id(), services.sandboxes().config(pod, sandbox.attempt(), parent), address);
         Optional<String> debugTarget =

@@ -156,7 +156,7 @@ public final class PodResizer {
         long began = System.nanoTime();
         dependencies.cgroups.ensure(
                 pod.getMetadata().getUid(),
-                PodResourceRequirements.of(pod.getSpec()).qosClass(),
+                PodResourceRequirements.qosClass(pod),
                 dependencies.allocations.withOwnProcessors(pod).isEmpty() ? limits : limits.unthrottled());
         dependencies.activity.ended(OperationMetrics.Kind.CGROUP, hasCgroup ? "update" : "create", began);
         hasCgroup = true;
@@ -216,9 +216,7 @@ public final class PodResizer {
                 || limit == PodCgroupLimits.of(inForce.givenTo(pod)).memoryBytes()) {
             return Optional.empty();
         }
-        long used = dependencies.cgroups.workingSet(
-                pod.getMetadata().getUid(),
-                PodResourceRequirements.of(pod.getSpec()).qosClass());
+        long used = dependencies.cgroups.workingSet(pod.getMetadata().getUid(), PodResourceRequirements.qosClass(pod));
         return used > limit ? Optional.of(belowUse("pod", limit, used)) : Optional.empty();
     }
 

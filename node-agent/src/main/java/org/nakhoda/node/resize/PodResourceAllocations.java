@@ -104,8 +104,7 @@ public final class PodResourceAllocations {
                 .filter(one -> !PodResourceSizes.wantedBy(one.granted).areThoseOf(one.wanted))
                 .sorted(Comparator.comparing(PodResourceAllocations::grows)
                         .thenComparing(one -> PodSpecs.priority(one.wanted), Comparator.reverseOrder())
-                        .thenComparing(one ->
-                                PodResourceRequirements.of(one.wanted.getSpec()).qosClass() != QosClass.GUARANTEED))
+                        .thenComparing(one -> PodResourceRequirements.qosClass(one.wanted) != QosClass.GUARANTEED))
                 .toList();
         List<String> changed = new ArrayList<>();
         for (Allocation one : waiting) {

@@ -30,7 +30,7 @@ public record ExclusiveResourceRequest(String uid, String container, boolean pas
 
     /** Whether a pod's containers may get processors and memory of their own. Those that share their pod's resources do not. */
     public static boolean isGuaranteed(Pod pod) {
-        return PodResourceRequirements.of(pod.getSpec()).qosClass() == QosClass.GUARANTEED
+        return PodResourceRequirements.qosClass(pod) == QosClass.GUARANTEED
                 && PodResourceRequirements.requirements(pod.getSpec()).equals(Requirements.NONE);
     }
 

@@ -1,10 +1,7 @@
 package org.nakhoda.api.core;
 
 import java.util.List;
-import java.util.Map;
 import org.nakhoda.api.catalogue.JsonTreeAccessors;
-import org.nakhoda.api.pod.EffectivePodResources;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Kubernetes' documented defaults of pods and of the pod templates in workloads. */
@@ -32,46 +29,6 @@ public final class PodDefaults {
                 }
             }
         }
-        podLevel(spec);
-    }
-
-    /**
-     * A pod that states something for itself has the huge pages of its containers, too; and where it has limits, its requests
-     * are what its containers ask for, or else the limits.
-     */
-    private static void podLevel(ObjectNode spec) {
-        if (!(spec.get("resources") instanceof ObjectNode resources)
-                || JsonTreeAccessors.isEmpty(resources.path("limits"))
-                        && JsonTreeAccessors.isEmpty(resources.path("requests"))) {
-            return;
-        }
-        EffectivePodResources asked = EffectivePodResources.ofSpec(spec);
-        asked.containerLimits()
-                .only(name -> hugePages(name) && !resources.path("requests").has(name))
-                .asMap()
-                .forEach((name, amount) -> defaultAmount(resources, "limits", name, amount.toString()));
-        if (JsonTreeAccessors.isEmpty(resources.path("limits"))) {
-            return;
-        }
-        asked.containerRequests()
-                .only(name -> EffectivePodResources.ofWholePod(name) && !hugePages(name))
-                .asMap()
-                .forEach((name, amount) -> defaultAmount(resources, "requests", name, amount.toString()));
-        for (Map.Entry<String, JsonNode> limit : resources.path("limits").properties()) {
-            if (EffectivePodResources.ofWholePod(limit.getKey())) {
-                defaultAmount(resources, "requests", limit.getKey(), JsonTreeAccessors.scalar(limit.getValue()));
-            }
-        }
-    }
-
-    private static void defaultAmount(ObjectNode resources, String list, String name, String amount) {
-        if (!resources.path(list).has(name)) {
-            JsonTreeAccessors.child(resources, list).put(name, amount);
-        }
-    }
-
-    private static boolean hugePages(String resource) {
-        return resource.startsWith("hugepages-");
     }
 
     /** The pod template of a workload. */

@@ -63,10 +63,7 @@ public final class PodResizeValidation {
                 }
             }
         }
-        if (before.has("resources") && !rest.has("resources")) {
-            errors.forbidden(SPEC.child("resources"), "pod-level resources cannot be removed");
-            return;
-        }
+
         resources(rest, (ObjectNode) before, SPEC.child("resources"), errors);
         if (!ValueValidation.same(rest, before)) {
             errors.forbidden(SPEC, "only cpu and memory resources are mutable");

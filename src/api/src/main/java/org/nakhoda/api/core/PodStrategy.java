@@ -41,6 +41,7 @@ final class PodStrategy extends ObjectStrategy {
     public void prepareForCreate(ObjectNode pod, Instant now) {
         super.prepareForCreate(pod, now);
         MatchLabelKeysMerger.merge(pod);
+        PodLevelResourceDefaults.apply(pod);
         ObjectNode status = pod.putObject("status");
         status.put("phase", "Pending");
         status.put(

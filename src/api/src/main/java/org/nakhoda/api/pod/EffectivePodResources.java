@@ -90,10 +90,12 @@ public record EffectivePodResources(
     }
 
     public QosClass qosClass() {
-        return QosClass.of(whole.map(pod -> List.of(pod.wanted())).orElseGet(() -> Stream.concat(
-                        containers.stream(), initContainers.stream().map(InitContainer::resources))
-                .map(ResizableRequirements::wanted)
-                .toList()));
+        return QosClass.of(whole.filter(pod -> statedAsWhole())
+                .map(pod -> List.of(pod.wanted()))
+                .orElseGet(() -> Stream.concat(
+                                containers.stream(), initContainers.stream().map(InitContainer::resources))
+                        .map(ResizableRequirements::wanted)
+                        .toList()));
     }
 
     /** Whether the pod itself requests something. */

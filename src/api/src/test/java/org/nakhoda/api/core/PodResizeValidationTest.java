@@ -40,7 +40,7 @@ class PodResizeValidationTest {
             ', memory: 1Gi'     | ''                 | resource requests cannot be removed
             hugepages-2Mi: 2Mi  | hugepages-2Mi: 4Mi | only cpu and memory
             name: gpu           | name: other        | only cpu and memory
-            (?m)^  resources.*$ | ''                 | pod-level resources cannot be removed
+
             """)
     void processors_and_memory_of_the_pod_and_of_all_its_containers_may_change(String old, String now, String fault) {
         FieldErrors errors = new FieldErrors();

@@ -71,6 +71,25 @@ class PodStrategyTest {
         assertThat(pod.at("/status/qosClass").asString()).isEqualTo(qosClass);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            {}                          | {'limits':{'cpu':'1'}}   | {}                                                          | Burstable
+            {'limits':{'cpu':'3'}}      | {'requests':{'cpu':'1'}} | {'limits':{'cpu':'3'},'requests':{'cpu':'2'}}               | Burstable
+            {'limits':{'cpu':'3'}}      | {}                       | {'limits':{'cpu':'3'},'requests':{'cpu':'3'}}               | Burstable
+            {'requests':{'cpu':'3'}}    | {'requests':{'cpu':'1'}} | {'requests':{'cpu':'3'}}                                    | Burstable
+            {'requests':{'cpu':'3'}}    | {'limits':{'cpu':'1'}}   | {'limits':{'cpu':'3'},'requests':{'cpu':'3'}}               | Burstable
+            {'requests':{'cpu':'2'}}    | {'limits':{'cpu':'1','memory':'1Gi'}} | {'limits':{'cpu':'2','memory':'2Gi'},'requests':{'cpu':'2','memory':'2Gi'}} | Guaranteed
+            """)
+    void pod_level_resources_are_completed_from_the_containers(
+            String own, String each, String completed, String qosClass) {
+        ObjectNode pod = PODS.created(pod(
+                "{'resources':%s,'containers':[{'name':'a','image':'i','resources':%s},{'name':'b','image':'i','resources':%2$s}]}"
+                        .formatted(own, each)));
+
+        assertThat(pod.at("/spec/resources")).isEqualTo(json(completed));
+        assertThat(pod.at("/status/qosClass").asString()).isEqualTo(qosClass);
+    }
+
     private static String clean(String text) {
         return text.strip();
     }

@@ -10,8 +10,10 @@ import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.nakhoda.api.pod.EffectivePodResources;
 import org.nakhoda.api.pod.EffectivePodResources.InitContainer;
+import org.nakhoda.api.pod.QosClass;
 import org.nakhoda.api.pod.Requirements;
 import org.nakhoda.api.pod.ResizableRequirements;
 
@@ -29,6 +31,15 @@ public final class PodResourceRequirements {
     /** By the specification alone, as a node takes a pod that is new to it. */
     public static EffectivePodResources of(PodSpec spec) {
         return of(spec, NO_STATUS);
+    }
+
+    /** The class that the pod was given when it was created. Its cgroup's path depends on it, so a later release must not change it. */
+    public static QosClass qosClass(Pod pod) {
+        String assigned = pod.getStatus() == null ? null : pod.getStatus().getQosClass();
+        return Stream.of(QosClass.values())
+                .filter(qosClass -> qosClass.text().equals(assigned))
+                .findFirst()
+                .orElseGet(() -> of(pod.getSpec()).qosClass());
     }
 
     private static EffectivePodResources of(PodSpec spec, PodStatus status) {

@@ -177,4 +177,9 @@ public final class MachineInfo {
             return "";
         }
     }
+
+    /** Memory that is set aside for huge pages. No cgroup counts it as used, and ordinary pages cannot use it. */
+    public static long hugePageBytes() {
+        return hugePages().values().stream().mapToLong(Long::longValue).sum();
+    }
 }

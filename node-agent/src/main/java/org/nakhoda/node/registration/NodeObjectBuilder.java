@@ -125,7 +125,7 @@ final class NodeObjectBuilder {
         long memory = MachineInfo.memoryBytes();
         ResourceList reserved = settings.reserved();
         Map<HugePages, Long> hugePages = MachineInfo.hugePages();
-        long setAside = hugePages.values().stream().mapToLong(Long::longValue).sum();
+        long setAside = MachineInfo.hugePageBytes();
         Map<String, Quantity> capacity = resources(cpu, memory, measured.diskTotal, hugePages);
         Map<String, Quantity> allocatable = resources(
                 cpu - reserved.get("cpu").milliValue(),

@@ -73,7 +73,8 @@ public final class EvictionSignalCollector {
     private ResourceAvailability memory() {
         long capacity = MachineInfo.memoryBytes();
         long ofMachine = groups.usage("/")
-                .map(root -> capacity - root.memory().workingSet())
+                .map(root ->
+                        capacity - MachineInfo.hugePageBytes() - root.memory().workingSet())
                 .orElseGet(MachineInfo::availableMemoryBytes);
         long ofPods = groups.usage(names.tiers().get(0))
                 .map(CgroupStats::memory)
@@ -138,8 +139,7 @@ public final class EvictionSignalCollector {
                 inodes += use.inodes();
             }
         }
-        Optional<CgroupStats> whole = groups.usage(names.group(
-                identity.uid(), PodResourceRequirements.of(pod.getSpec()).qosClass()));
+        Optional<CgroupStats> whole = groups.usage(names.group(identity.uid(), PodResourceRequirements.qosClass(pod)));
         return new PodUsage(
                 pod,
                 whole.map(usage -> usage.memory().workingSet()).orElse(0L),

@@ -8,6 +8,7 @@ import org.nakhoda.api.json.Json;
 import org.nakhoda.node.cgroup.CgroupStats;
 import org.nakhoda.node.cgroup.CgroupStats.Share;
 import org.nakhoda.node.cgroup.CgroupStats.Stall;
+import org.nakhoda.node.machine.MachineInfo;
 import org.nakhoda.node.runtime.PodIdentity;
 import org.nakhoda.node.stats.NodeUsage.PodUsage;
 import tools.jackson.databind.node.ArrayNode;
@@ -57,6 +58,10 @@ final class StatsSummary {
                 .findFirst()
                 .ifPresent(all -> used(system.addObject().put("name", "pods"), all));
         used(node, usage.root());
+        if (node.get("memory") instanceof ObjectNode memory && memory.has("availableBytes")) {
+            memory.put(
+                    "availableBytes", Math.max(0, memory.get("availableBytes").asLong() - MachineInfo.hugePageBytes()));
+        }
         if (storage.isPresent()) {
             network(node, usage.root().network());
             storage.get().node(node);

@@ -2,7 +2,6 @@ package org.nakhoda.scheduler.plugin;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.nakhoda.config.scheduler.PluginArguments;
@@ -141,22 +140,8 @@ public final class NodeResourcesFit implements FilterPlugin, ScorePlugin {
         return switch (arguments.strategy()) {
             case LEAST_ALLOCATED -> (capacity - used) * MAX_SCORE / capacity;
             case MOST_ALLOCATED -> used * MAX_SCORE / capacity;
-            case REQUESTED_TO_CAPACITY_RATIO -> onShape((int) (used * 100 / capacity));
+            case REQUESTED_TO_CAPACITY_RATIO -> arguments.shape().score((int) (used * 100 / capacity));
         };
-    }
-
-    /** The shape's points are joined by straight lines, and it is level beyond them. */
-    private long onShape(int utilization) {
-        Map.Entry<Integer, Integer> left = arguments.shape().floorEntry(utilization);
-        Map.Entry<Integer, Integer> right = arguments.shape().higherEntry(utilization);
-        if (left == null || right == null) {
-            return 10L * (left == null ? right : left).getValue();
-        }
-        return 10L * left.getValue()
-                + 10L
-                        * (right.getValue() - left.getValue())
-                        * (utilization - left.getKey())
-                        / (right.getKey() - left.getKey());
     }
 
     @Override

@@ -91,14 +91,21 @@ record UnboundClaim(
     }
 
     private boolean hasRoom(NodeInfo node) {
-        return capacities.isEmpty()
-                || capacities.get().stream().anyMatch(capacity -> {
+        return capacities.isEmpty() || room(node).isPresent();
+    }
+
+    /** The driver's first capacity on the node that the claim fits into. */
+    Optional<CSIStorageCapacity> room(NodeInfo node) {
+        return capacities.stream()
+                .flatMap(List::stream)
+                .filter(capacity -> {
                     var most = capacity.getMaximumVolumeSize() != null
                             ? capacity.getMaximumVolumeSize()
                             : capacity.getCapacity();
                     return most != null
                             && PodSelector.selector(capacity.getNodeTopology()).matches(node.labels())
                             && ResourceQuantities.of(most).compareTo(size()) >= 0;
-                });
+                })
+                .findFirst();
     }
 }

@@ -2,6 +2,7 @@ package org.nakhoda.scheduler.plugin;
 
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -12,10 +13,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.volume.PodVolumeClaims;
+import org.nakhoda.config.scheduler.UtilizationShape;
 import org.nakhoda.scheduler.framework.BindingPlugin;
 import org.nakhoda.scheduler.framework.ClusterEvent;
 import org.nakhoda.scheduler.framework.FilterPlugin;
 import org.nakhoda.scheduler.framework.FilterResult;
+import org.nakhoda.scheduler.framework.ScorePlugin;
 import org.nakhoda.scheduler.snapshot.NodeAttributes;
 import org.nakhoda.scheduler.snapshot.NodeInfo;
 import org.nakhoda.scheduler.snapshot.PodInfo;
@@ -25,7 +28,7 @@ import org.nakhoda.scheduler.snapshot.Snapshot;
  * Brings a pod to a node that reaches its volumes. Claims that wait for their first consumer get theirs after the node was
  * chosen and before the pod is bound.
  */
-public final class VolumeBinding implements FilterPlugin, BindingPlugin {
+public final class VolumeBinding implements FilterPlugin, ScorePlugin, BindingPlugin {
     /** Has claims bound to volumes of a node. */
     @FunctionalInterface
     public interface Binder {
@@ -39,6 +42,7 @@ public final class VolumeBinding implements FilterPlugin, BindingPlugin {
     private final StorageLister storage;
     private final Binder binder;
     private final Duration timeout;
+    private final UtilizationShape shape;
 
     /** By the uids of pods that are not bound yet. */
     private final Map<String, VolumeReservation> promised = new ConcurrentHashMap<>();
@@ -46,7 +50,8 @@ public final class VolumeBinding implements FilterPlugin, BindingPlugin {
     private record VolumeReservation(NodeInfo node, List<ClaimBindingChoice> choices) {}
 
     /** @param timeout for claims to be bound */
-    public VolumeBinding(StorageLister storage, Binder binder, Duration timeout) {
+    public VolumeBinding(StorageLister storage, Binder binder, Duration timeout, UtilizationShape shape) {
+        this.shape = shape;
         this.storage = storage;
         this.binder = binder;
         this.timeout = timeout;
@@ -100,6 +105,17 @@ public final class VolumeBinding implements FilterPlugin, BindingPlugin {
                 promised.values().stream()
                         .flatMap(promise -> promise.choices().stream())
                         .toList());
+    }
+
+    @Override
+    public Optional<long[]> score(PodInfo pod, List<NodeInfo> feasible, Snapshot snapshot) {
+        if (pod.claims().isEmpty()) {
+            return Optional.empty();
+        }
+        return needs(pod)
+                .filter(needs -> !needs.open().isEmpty())
+                .map(needs -> ScorePlugin.each(feasible, node -> StorageCapacityScore.of(needs, node, shape)))
+                .filter(scores -> Arrays.stream(scores).anyMatch(score -> score > 0));
     }
 
     @Override

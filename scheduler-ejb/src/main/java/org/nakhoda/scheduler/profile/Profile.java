@@ -99,7 +99,11 @@ public record Profile(
                     case VOLUME_RESTRICTIONS -> new VolumeRestrictions(around.storage());
                     case NODE_VOLUME_LIMITS -> new NodeVolumeLimits(around.storage());
                     case VOLUME_BINDING ->
-                        new VolumeBinding(around.storage(), around.volumeBinder(), arguments.bindTimeout());
+                        new VolumeBinding(
+                                around.storage(),
+                                around.volumeBinder(),
+                                arguments.bindTimeout(),
+                                arguments.storageShape());
                     case VOLUME_ZONE -> new VolumeZone(around.storage());
                     case POD_TOPOLOGY_SPREAD ->
                         new PodTopologySpread(

@@ -179,6 +179,23 @@ class VolumePluginsTest {
     }
 
     @Test
+    void the_node_with_the_most_free_storage_is_preferred() {
+        String capacity =
+                "{metadata: {name: %1$s}, storageClassName: fast, nodeTopology: {matchLabels: {kubernetes.io/hostname: %1$s}}, capacity: %2$s}";
+        stage.put(CSIDriver.class, "{metadata: {name: disks}, spec: {storageCapacity: true}}")
+                .put(CSIStorageCapacity.class, capacity.formatted("n1", "2Gi"))
+                .put(CSIStorageCapacity.class, capacity.formatted("n2", "100Gi"));
+        storageClass("fast", "disks");
+        assertThat(claim("first", "fast").pod("one", using("first")).where("one"))
+                .isEqualTo("n2");
+
+        stage.put(CSIStorageCapacity.class, capacity.formatted("n1", "100Gi"))
+                .put(CSIStorageCapacity.class, capacity.formatted("n2", "2Gi"));
+        assertThat(claim("second", "fast").pod("two", using("second")).where("two"))
+                .isEqualTo("n1");
+    }
+
+    @Test
     void a_volume_with_the_older_labels_stays_in_its_zones() {
         stage.node("n1", labels(NodeAttributes.ZONE + ": a")).node("n2", labels(NodeAttributes.ZONE + ": b"));
         stage.put(

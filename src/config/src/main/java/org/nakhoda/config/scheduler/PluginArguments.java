@@ -6,10 +6,8 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.nakhoda.api.core.AffinityValidation;
 import org.nakhoda.api.core.TopologySpreadValidation;
@@ -34,6 +32,7 @@ public record PluginArguments(
         Optional<JsonNode> defaultConstraints,
         PodAffinity podAffinity,
         Duration bindTimeout,
+        UtilizationShape storageShape,
         Duration deviceTimeout,
         Preemption preemption) {
 
@@ -45,12 +44,12 @@ public record PluginArguments(
 
     /**
      * @param weights by resource
-     * @param shape scores from 0 to 10 by utilization in percent
+     * @param shape for the strategy {@code REQUESTED_TO_CAPACITY_RATIO}
      */
     public record Fit(
             Strategy strategy,
             Map<String, Integer> weights,
-            NavigableMap<Integer, Integer> shape,
+            UtilizationShape shape,
             List<String> ignored,
             List<String> ignoredGroups) {
         /** Only extended resources can be. */
@@ -88,6 +87,7 @@ public record PluginArguments(
         ConfigField preemption =
                 of.take(DefaultPlugin.DEFAULT_PREEMPTION, "minCandidateNodesPercentage minCandidateNodesAbsolute");
         ConfigField devices = of.take(DefaultPlugin.DYNAMIC_RESOURCES, "filterTimeout bindingTimeout");
+        ConfigField volumes = of.take(DefaultPlugin.VOLUME_BINDING, "bindTimeoutSeconds shape");
         PluginArguments read = new PluginArguments(
                 fit(
                         of.take(
@@ -102,9 +102,8 @@ public record PluginArguments(
                 new PodAffinity(
                         affinity.at("hardPodAffinityWeight").number(0, 100, 1),
                         affinity.at("ignorePreferredTermsOfExistingPods").flag()),
-                Duration.ofSeconds(of.take(DefaultPlugin.VOLUME_BINDING, "bindTimeoutSeconds")
-                        .at("bindTimeoutSeconds")
-                        .number(0, Integer.MAX_VALUE, 600)),
+                Duration.ofSeconds(volumes.at("bindTimeoutSeconds").number(0, Integer.MAX_VALUE, 600)),
+                UtilizationShape.read(volumes.at("shape")).orElse(UtilizationShape.LEAST_USED_FIRST),
                 devices.at("bindingTimeout").duration(Duration.ofMinutes(10)),
                 new Preemption(
                         preemption.at("minCandidateNodesPercentage").number(0, 100, 10),
@@ -120,20 +119,14 @@ public record PluginArguments(
                 Strategy.values()[Math.max(0, types.indexOf(scoring.at("type").oneOf(types, types.get(0))))];
         ConfigField points =
                 scoring.at("requestedToCapacityRatio").only("shape").at("shape");
-        NavigableMap<Integer, Integer> shape = new TreeMap<>();
-        for (ConfigField point : points.items()) {
-            int least = shape.isEmpty() ? 0 : shape.lastKey() + 1;
-            shape.put(
-                    point.only("utilization", "score").at("utilization").number(least, 100, least),
-                    point.at("score").number(0, 10, 0));
-        }
+        Optional<UtilizationShape> shape = UtilizationShape.read(points);
         if (shape.isEmpty() && strategy == Strategy.REQUESTED_TO_CAPACITY_RATIO) {
             points.fault("must have at least one point, such as {utilization: 100, score: 10}");
         }
         return new Fit(
                 strategy,
                 weights(scoring, 100),
-                Collections.unmodifiableNavigableMap(shape),
+                shape.orElse(UtilizationShape.LEAST_USED_FIRST),
                 Stream.concat(texts(stated.at("ignoredResources")).stream(), ofExtenders.stream())
                         .toList(),
                 texts(stated.at("ignoredResourceGroups")));

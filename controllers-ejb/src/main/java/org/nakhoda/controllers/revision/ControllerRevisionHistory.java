@@ -17,6 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import org.nakhoda.api.core.PodDefaults;
+import org.nakhoda.api.json.Json;
 import org.nakhoda.api.selector.LabelSelector;
 import org.nakhoda.client.informer.Lister;
 import org.nakhoda.client.meta.OwnerReferences;
@@ -24,6 +26,8 @@ import org.nakhoda.client.write.MergePatch;
 import org.nakhoda.client.write.UidPreconditionDelete;
 import org.nakhoda.controllers.pod.ControllerRefManager;
 import org.nakhoda.controllers.pod.PodTemplateHash;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Keeps the pod templates that a StatefulSet or a DaemonSet has had. Each is a ControllerRevision whose data is a patch that
@@ -75,8 +79,12 @@ public final class ControllerRevisionHistory {
      */
     public ControllerRevision ensure(HasMetadata owner, PodTemplateSpec template, List<ControllerRevision> known) {
         Map<String, Object> data = patch(template);
-        Optional<ControllerRevision> equal =
-                known.stream().filter(revision -> data.equals(data(revision))).reduce((older, newer) -> newer);
+        Optional<ControllerRevision> equal = known.stream()
+                .filter(revision -> data.equals(data(revision)))
+                .reduce((older, newer) -> newer)
+                .or(() -> known.stream()
+                        .reduce((older, newer) -> newer)
+                        .filter(latest -> isEquivalent(latest, template)));
         long newest = known.isEmpty() ? 0 : known.get(known.size() - 1).getRevision();
         if (equal.isEmpty()) {
             return create(owner, template, data, newest + 1);
@@ -87,6 +95,23 @@ public final class ControllerRevisionHistory {
                         .ifUnchanged()
                         .set(body -> body.put("revision", newest + 1))
                         .send(client);
+    }
+
+    /** A revision that another release or distribution wrote may lack newer defaults or have empty fields. That must not replace the pods. */
+    private boolean isEquivalent(ControllerRevision revision, PodTemplateSpec template) {
+        try {
+            return withDefaults(template(revision)).equals(withDefaults(template));
+        } catch (IllegalStateException | IllegalArgumentException e) {
+            // whoever may write a revision can put anything into it
+            return false;
+        }
+    }
+
+    private JsonNode withDefaults(PodTemplateSpec template) {
+        ObjectNode spec = Json.object();
+        spec.set("template", Json.parse(client.getKubernetesSerialization().asJson(template)));
+        PodDefaults.applyToTemplate(spec);
+        return spec;
     }
 
     /** The template that a revision keeps. */

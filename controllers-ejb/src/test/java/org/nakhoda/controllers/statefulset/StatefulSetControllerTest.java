@@ -9,10 +9,12 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
 import io.fabric8.kubernetes.api.model.apps.ControllerRevisionBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetPersistentVolumeClaimRetentionPolicy;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.client.meta.OwnerReferences;
@@ -191,6 +193,29 @@ class StatefulSetControllerTest {
         api.put(owned(readyPod("db-0", "one", NOON.minusSeconds(60))));
         api.catchUp();
         assertThat(api.writes()).containsSubsequence(write, "DELETE /api/v1/namespaces/shop/pods/db-1");
+    }
+
+    @Test
+    void a_revision_that_only_lacks_defaults_is_still_current() {
+        set.getSpec().getTemplate().getSpec().setDnsPolicy("ClusterFirst");
+        api.put(set);
+        api.put(claim(null));
+        api.put(new KubernetesSerialization().unmarshal("""
+                apiVersion: apps/v1
+                kind: ControllerRevision
+                metadata:
+                  {name: db-old, namespace: shop, labels: {app: web},
+                   ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: db, uid: uid-db, controller: true}]}
+                revision: 1
+                data: {spec: {template: {$patch: replace, metadata: {creationTimestamp: null, labels: {app: web}}, spec: {}}}}
+                """, ControllerRevision.class));
+
+        api.start(controller);
+
+        assertThat(api.writes()).noneMatch(write -> write.contains("controllerrevisions"));
+        assertThat(api.all(PODS)).singleElement().satisfies(pod -> assertThat(
+                        pod.at("/metadata/labels/controller-revision-hash").asString())
+                .isEqualTo("db-old"));
     }
 
     @Test

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.NodeAddress;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
+import io.fabric8.kubernetes.api.model.networking.v1.ServiceCIDR;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -51,6 +52,7 @@ record ReservedAddresses(
             Collection<Node> nodes,
             Collection<Pod> pods,
             Collection<EndpointSlice> masters,
+            Collection<ServiceCIDR> serviceCidrs,
             Set<Port> nodePorts) {
         Set<IpAddress> own = settings.nodeAddresses().stream()
                 .flatMap(ReservedAddresses::parse)
@@ -62,11 +64,12 @@ record ReservedAddresses(
         // a node that claims an address of the pool must not switch its load balancer off
         List<IpRange> pool = settings.balancerAddresses().orElse(List.of());
         others.removeIf(address -> within(pool, address));
-        masters.stream()
+        Set<IpAddress> apiAddresses = masters.stream()
                 .flatMap(slice -> slice.getEndpoints().stream())
                 .flatMap(endpoint -> endpoint.getAddresses().stream())
                 .flatMap(ReservedAddresses::parse)
-                .forEach(others::add);
+                .collect(Collectors.toSet());
+        others.addAll(apiAddresses);
         others.removeAll(own);
 
         Set<Port> ports = new HashSet<>(Set.of(
@@ -87,7 +90,16 @@ record ReservedAddresses(
         pods.stream().flatMap(pod -> HostPorts.requested(pod).stream()).forEach(port -> Protocol.tryParse(
                         port.getProtocol())
                 .ifPresent(protocol -> ports.add(new Port(protocol, port.getHostPort()))));
-        return new ReservedAddresses(own, others, ports, nodePorts, settings.serviceCidrs(), settings.clusterCidrs());
+        return new ReservedAddresses(
+                own,
+                others,
+                ports,
+                nodePorts,
+                ServiceNetworks.of(
+                        settings,
+                        serviceCidrs,
+                        Stream.concat(own.stream(), apiAddresses.stream()).collect(Collectors.toSet())),
+                settings.clusterCidrs());
     }
 
     static Set<Port> nodePorts(Service service) {

@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.discovery.v1.Endpoint;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
+import io.fabric8.kubernetes.api.model.networking.v1.ServiceCIDR;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -73,6 +74,7 @@ public final class ServiceProxy implements AutoCloseable {
     private final Informer<Service> services;
     private final Informer<EndpointSlice> slices;
     private final Informer<Pod> pods;
+    private final Informer<ServiceCIDR> serviceCidrs;
     private final List<IpFamilyProxier> families;
     private final Map<Family, SavedNftTable> saved = new EnumMap<>(Family.class);
     private final MetricRegistry registry = new MetricRegistry();
@@ -128,6 +130,7 @@ public final class ServiceProxy implements AutoCloseable {
         this.ownNode = informers.selected(Node.class, Map.of("metadata.name", settings.nodeName()));
         this.services = informers.of(Service.class);
         this.slices = informers.of(EndpointSlice.class);
+        this.serviceCidrs = informers.of(ServiceCIDR.class);
         this.pods = informers.selected(Pod.class, Map.of("spec.nodeName", settings.nodeName()));
         List<Family> used = Stream.concat(settings.clusterCidrs().stream(), settings.serviceCidrs().stream())
                 .map(IpRange::family)
@@ -164,6 +167,10 @@ public final class ServiceProxy implements AutoCloseable {
                 reservedChanged.set(true);
             }
             note(seen -> seen.services().add(name(change)));
+        });
+        serviceCidrs.onChange(change -> {
+            reservedChanged.set(true);
+            note(seen -> {});
         });
         pods.onChange(change -> {
             if (!hostPorts(change.before()).equals(hostPorts(change.after()))) {
@@ -323,6 +330,7 @@ public final class ServiceProxy implements AutoCloseable {
                     nodes.all(),
                     pods.all(),
                     slices.indexed(BY_SERVICE, API_SERVICE),
+                    serviceCidrs.all(),
                     reservations.nodePorts());
             if (!now.equals(reserved)) {
                 reserved = now;
@@ -332,6 +340,7 @@ public final class ServiceProxy implements AutoCloseable {
     }
 
     private void update(PendingChanges changes) throws IOException {
+        updateReserved(changes);
         String zone = nodes.get(settings.nodeName())
                 .map(node -> node.getMetadata().getLabels())
                 .map(labels -> labels.get(NodeSummaries.ZONE))
@@ -342,7 +351,6 @@ public final class ServiceProxy implements AutoCloseable {
                 pods.all().forEach(pod -> changes.pods().add(ObjectName.of(pod)));
             }
         }
-        updateReserved(changes);
         Map<ObjectName, Integer> readyHere = new HashMap<>();
         for (ObjectName name : changes.services()) {
             Optional<Service> service = services.get(name);
@@ -397,7 +405,7 @@ public final class ServiceProxy implements AutoCloseable {
                         .orElse(settings.nodeAddress())),
                 zone,
                 ofFamily(settings.clusterCidrs(), family),
-                ofFamily(settings.serviceCidrs(), family),
+                ofFamily(reserved.serviceNetworks(), family),
                 ofFamily(settings.nodePortAddresses(), family),
                 settings.ownNetwork(),
                 family == Family.IPV4

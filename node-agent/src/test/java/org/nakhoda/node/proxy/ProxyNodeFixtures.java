@@ -37,7 +37,8 @@ final class ProxyNodeFixtures {
             "service-cidr",
             "10.96.0.0/16,fd00:96::/108"));
 
-    static final ReservedAddresses RESERVED = ReservedAddresses.of(SETTINGS, List.of(), List.of(), List.of(), Set.of());
+    static final ReservedAddresses RESERVED =
+            ReservedAddresses.of(SETTINGS, List.of(), List.of(), List.of(), List.of(), Set.of());
 
     private ProxyNodeFixtures() {}
 

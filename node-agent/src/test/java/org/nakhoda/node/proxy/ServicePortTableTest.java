@@ -222,6 +222,7 @@ class ServicePortTableTest {
                 List.of(other),
                 List.of(holder),
                 List.of(slice("masters", "192.0.2.12")),
+                List.of(),
                 Set.of(new ReservedAddresses.Port(Protocol.TCP, 32687)));
 
         ServicePort read = new ServicePortTable(Family.IPV4, "here", node -> false, reserved)
@@ -237,7 +238,12 @@ class ServicePortTableTest {
         Service service = balanced("192.0.2.10", 32687);
         service.getSpec().getPorts().get(0).setNodePort(32687);
         ReservedAddresses reserved = ReservedAddresses.of(
-                ProxyNodeFixtures.SETTINGS, List.of(), List.of(), List.of(), ReservedAddresses.nodePorts(service));
+                ProxyNodeFixtures.SETTINGS,
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                ReservedAddresses.nodePorts(service));
 
         assertThat(new ServicePortTable(Family.IPV4, "here", node -> false, reserved)
                         .read(service, List.of(), Long.MAX_VALUE)

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.http.StandardHttpRequest;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import java.net.URI;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -101,7 +102,7 @@ public final class LaggingApiServer {
     /** Somebody makes an object or changes it. */
     public void put(HasMetadata object) {
         ObjectNode json = (ObjectNode) Json.parse(Serialization.asJson(object));
-        String path = ObjectPath.of(object);
+        String path = URI.create(ObjectPath.of(object)).getPath();
         store(path, json, objects.containsKey(path) ? "MODIFIED" : "ADDED");
     }
 

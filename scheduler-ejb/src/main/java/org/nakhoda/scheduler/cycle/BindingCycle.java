@@ -52,7 +52,7 @@ final class BindingCycle {
         Binding binding = new Binding(pod, placed, plugins, began);
         if (!queue.placed(pod)) {
             cache.forget(pod.uid());
-        } else if (binding.survives(() -> plugins.forEach(plugin -> plugin.reserve(pod, placed.on())))) {
+        } else if (binding.survives(binding::reserve)) {
             queue.wake(new PodChanged(ClusterEvent.Kind.POD_PLACED, List.of(pod)));
             writes.execute(() -> binding.survives(binding::prepare));
         }
@@ -63,6 +63,10 @@ final class BindingCycle {
         private final SchedulingDecision.Placed placed;
         private final List<BindingPlugin> plugins;
         private final long began;
+        /** The extension point that is running, and since when. */
+        private volatile String point = "Reserve";
+
+        private volatile long pointBegan = System.nanoTime();
 
         /** Read before the binding, which removes the pod from the queue. */
         private final Optional<SchedulingQueue.Attempts> attempts;
@@ -75,7 +79,18 @@ final class BindingCycle {
             this.plugins = plugins;
         }
 
+        void reserve() {
+            plugins.forEach(plugin -> plugin.reserve(pod, placed.on()));
+            metrics.extensionPoints(pod).record(point, "Success", pointBegan);
+        }
+
+        private void enter(String next) {
+            point = next;
+            pointBegan = System.nanoTime();
+        }
+
         void prepare() {
+            enter("PreBind");
             CompletableFuture<Void> ready = BindingPlugin.all(plugins.stream()
                     .map(plugin -> plugin.preBind(pod, placed.node()).toCompletableFuture())
                     .toList());
@@ -90,9 +105,12 @@ final class BindingCycle {
         /** The pod leaves the queue when the watch shows it bound: an older state of it may come before that. */
         private void finish(CompletableFuture<Void> ready) {
             ready.join();
+            metrics.extensionPoints(pod).record(point, "Success", pointBegan);
+            enter("Bind");
             if (plugins.stream().noneMatch(plugin -> plugin.bind(pod, placed.node()))) {
                 throw new IllegalStateException("the pod's profile has no bind plugin");
             }
+            metrics.extensionPoints(pod).record(point, "Success", pointBegan);
             plugins.forEach(plugin -> plugin.release(pod));
             LOG.debug("Bound pod {} to node {}", pod, placed.node());
             metrics.attempted(pod, SchedulerMetrics.Result.SCHEDULED, began);
@@ -111,6 +129,7 @@ final class BindingCycle {
         }
 
         private void giveUp(Throwable fault) {
+            metrics.extensionPoints(pod).record(point, "Error", pointBegan);
             metrics.attempted(pod, SchedulerMetrics.Result.ERROR, began);
             plugins.forEach(plugin -> plugin.release(pod));
             cache.forget(pod.uid());

@@ -96,7 +96,7 @@ public final class Scheduler {
         Profile profile = profiles.of(pod);
         SchedulingDecision decision;
         try {
-            decision = profile.framework().decide(pod, snapshot, position);
+            decision = profile.framework().decide(pod, snapshot, position, metrics.extensionPoints(pod));
         } catch (RuntimeException e) {
             LOG.warn("Failed to schedule pod {}", pod, e);
             metrics.attempted(pod, SchedulerMetrics.Result.ERROR, began);

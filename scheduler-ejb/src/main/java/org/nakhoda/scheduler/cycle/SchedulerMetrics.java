@@ -8,6 +8,7 @@ import java.time.InstantSource;
 import java.util.Locale;
 import org.nakhoda.client.metrics.Buckets;
 import org.nakhoda.client.metrics.MetricRegistry;
+import org.nakhoda.scheduler.framework.ExtensionPointTimer;
 import org.nakhoda.scheduler.framework.PostFilterResult;
 import org.nakhoda.scheduler.framework.SchedulingDecision;
 import org.nakhoda.scheduler.queue.SchedulingQueue;
@@ -36,6 +37,8 @@ public final class SchedulerMetrics {
     private final Histogram podDurations;
     private final Counter preemptions;
     private final Histogram victims;
+    private final Histogram extensionPoints;
+    private final Counter incoming;
 
     public SchedulerMetrics(MetricRegistry registry, InstantSource clock) {
         this.registry = registry;
@@ -65,13 +68,32 @@ public final class SchedulerMetrics {
                 "Time from a pod's first attempt to its binding, in seconds.",
                 Buckets.exponential(0.01, 2, 20),
                 "attempts");
+        extensionPoints = registry.histogram(
+                "scheduler_framework_extension_point_duration_seconds",
+                "Duration of all plugins of an extension point, in seconds.",
+                Buckets.exponential(0.0001, 2, 12),
+                "extension_point",
+                "status",
+                "profile");
+        incoming = registry.counter(
+                "scheduler_queue_incoming_pods_total",
+                "Number of pods added to each queue, by event.",
+                "queue",
+                "event");
         preemptions =
                 registry.counter("scheduler_preemption_attempts_total", "Number of searches for pods to preempt.");
         victims = registry.histogram(
                 "scheduler_preemption_victims", "Number of pods chosen in a preemption.", Buckets.exponential(1, 2, 7));
     }
 
+    ExtensionPointTimer extensionPoints(PodInfo pod) {
+        return (point, status, began) -> extensionPoints
+                .labelValues(point, status, pod.spec().getSchedulerName())
+                .observe(MetricRegistry.secondsSince(began));
+    }
+
     void watch(SchedulingQueue queue) {
+        queue.onArrival((name, event) -> incoming.labelValues(name, event).inc());
         registry.beforeScrape("queue", () -> show(queue.sizes()));
     }
 

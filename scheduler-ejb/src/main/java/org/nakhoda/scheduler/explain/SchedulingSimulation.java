@@ -13,6 +13,7 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.function.Function;
 import org.nakhoda.scheduler.explain.SimulatedPlacement.Outcome;
+import org.nakhoda.scheduler.framework.ExtensionPointTimer;
 import org.nakhoda.scheduler.framework.PostFilterResult;
 import org.nakhoda.scheduler.framework.SchedulingDecision;
 import org.nakhoda.scheduler.profile.Profile;
@@ -142,12 +143,13 @@ public final class SchedulingSimulation {
     private Optional<String> place(SimulatedPod applicant) {
         PodInfo pod = applicant.pod();
         Profile profile = profiles.of(pod);
-        SchedulingDecision decision = profile.framework().decide(pod, cluster.snapshot(), position);
+        SchedulingDecision decision =
+                profile.framework().decide(pod, cluster.snapshot(), position, ExtensionPointTimer.NONE);
         if (decision instanceof SchedulingDecision.Unschedulable refused
                 && refused.wayOut() instanceof PostFilterResult.Preemption preemption) {
             preemption.victims().forEach(victim -> evict(victim, preemption.node(), "preempted by " + pod));
             cluster.nominate(pod, preemption.node());
-            decision = profile.framework().decide(pod, cluster.snapshot(), position);
+            decision = profile.framework().decide(pod, cluster.snapshot(), position, ExtensionPointTimer.NONE);
         }
         if (decision instanceof SchedulingDecision.Placed placed) {
             position += placed.feasible() + placed.rejections().size();

@@ -33,6 +33,21 @@ public sealed interface ClusterEvent {
             this.words = words;
         }
 
+        /** The nearest of kube-scheduler's events. */
+        public String metricLabel() {
+            return switch (this) {
+                case NODE -> "NodeUpdate";
+                case NODE_GONE -> "NodeDelete";
+                case POD_FREED -> "AssignedPodDelete";
+                case POD_PLACED -> "AssignedPodAdd";
+                case POD_CHANGED -> "AssignedPodUpdate";
+                case NAMESPACE -> "NamespaceUpdate";
+                case CLAIM -> "PersistentVolumeClaimUpdate";
+                case STORAGE -> "PersistentVolumeUpdate";
+                case DEVICES -> "ResourceClaimUpdate";
+            };
+        }
+
         /** Completes "when". */
         public String words() {
             return words;

@@ -27,8 +27,11 @@ public record Framework(
     public record Weighted(ScorePlugin plugin, int weight) {}
 
     /** @param from the position of the node to look at first, any number: moving it on gives all nodes their chance */
-    public SchedulingDecision decide(PodInfo pod, Snapshot snapshot, int from) {
+    public SchedulingDecision decide(PodInfo pod, Snapshot snapshot, int from, ExtensionPointTimer timer) {
+        long began = System.nanoTime();
         SchedulingAttempt attempt = new SchedulingAttempt(pod, snapshot, filters);
+        timer.record("PreFilter", attempt.refusal().isEmpty() ? "Success" : "Unschedulable", began);
+        began = System.nanoTime();
         List<Rejection> rejections = new ArrayList<>();
         List<NodeInfo> feasible = snapshot.nominations()
                 .of(pod)
@@ -36,11 +39,14 @@ public record Framework(
                 .map(promised -> feasible(attempt, List.of(promised), 0, new ArrayList<>()))
                 .filter(found -> !found.isEmpty())
                 .orElseGet(() -> feasible(attempt, attempt.nodes(), from, rejections));
+        timer.record("Filter", "Success", began);
+        began = System.nanoTime();
         int nodeCount = snapshot.nodes().size();
         if (feasible.isEmpty()) {
             rejections.addAll(attempt.passedOver());
-            return new SchedulingDecision.Unschedulable(
-                    nodeCount, rejections, attempt.refusal(), wayOut(attempt, rejections));
+            PostFilterResult wayOut = wayOut(attempt, rejections);
+            timer.record("PostFilter", wayOut instanceof PostFilterResult.None ? "Unschedulable" : "Success", began);
+            return new SchedulingDecision.Unschedulable(nodeCount, rejections, attempt.refusal(), wayOut);
         }
         NodeScores ranking = new NodeScores(feasible);
         for (Weighted scorer : scorers) {
@@ -48,6 +54,7 @@ public record Framework(
                     .score(pod, feasible, snapshot)
                     .ifPresent(scores -> ranking.add(scorer.plugin().name(), scores, scorer.weight()));
         }
+        timer.record("Score", "Success", began);
         for (Extender extender : feasible.size() > 1 ? extenders : List.<Extender>of()) {
             Map<String, Long> scores = extender.prioritize(pod, feasible);
             if (!scores.isEmpty()) {

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiConsumer;
 import org.nakhoda.scheduler.framework.ClusterEvent;
 import org.nakhoda.scheduler.snapshot.PodInfo;
 
@@ -47,6 +48,8 @@ public final class SchedulingQueue {
         boolean mayHelp(ClusterEvent event, QueuedPod rejected);
     }
 
+    private static final String ATTEMPT_FAILED = "ScheduleAttemptFailure";
+
     private enum State {
         READY,
         BACKING_OFF,
@@ -70,6 +73,7 @@ public final class SchedulingQueue {
     private final Rules rules;
     private final Duration firstBackoff;
     private final Duration longestBackoff;
+    private volatile BiConsumer<String, String> arrivals = (queue, event) -> {};
 
     /** Where each known pod is, by uid. */
     @GuardedBy("lock")
@@ -103,19 +107,24 @@ public final class SchedulingQueue {
         this.longestBackoff = longestBackoff;
     }
 
+    /** Sets who is told the queue and the event, by kube-scheduler's names, whenever a pod enters a queue. */
+    public void onArrival(BiConsumer<String, String> listener) {
+        arrivals = listener;
+    }
+
     /** Takes in a new pod, or the new state of a known one; a change in what it asks for is a reason to try it again. */
     public void add(PodInfo pod) {
         lock.lock();
         try {
             Entry entry = entries.get(pod.uid());
             if (entry == null) {
-                enqueueLocked(new QueuedPod(pod, clock.instant(), 0, 0, Set.of()));
+                enqueueLocked(new QueuedPod(pod, clock.instant(), 0, 0, Set.of()), "UnschedulablePodAdd");
             } else if (!entry.queued().pod().equals(pod)) {
                 QueuedPod newer = entry.queued().withPod(pod);
                 switch (entry.state()) {
                     case TRIED -> entries.put(pod.uid(), new Entry(State.TRIED, newer));
                     case BINDING, BACKING_OFF -> moveLocked(entry.state(), newer);
-                    case READY, WAITING, HELD -> enqueueLocked(newer);
+                    case READY, WAITING, HELD -> enqueueLocked(newer, "UnschedulablePodUpdate");
                 }
             }
         } finally {
@@ -213,7 +222,7 @@ public final class SchedulingQueue {
             boolean outdated = !rejected.pod().equals(tried)
                     || missed.get(tried.uid()).stream()
                             .anyMatch(event -> heeded.contains(event.kind()) && rules.mayHelp(event, rejected));
-            moveLocked(outdated ? State.BACKING_OFF : State.WAITING, rejected);
+            arriveLocked(outdated ? State.BACKING_OFF : State.WAITING, rejected, ATTEMPT_FAILED);
             return Optional.of(standing);
         } finally {
             lock.unlock();
@@ -235,7 +244,7 @@ public final class SchedulingQueue {
         try {
             Entry entry = entries.get(pod.uid());
             if (entry != null && (entry.state() == during || during == State.TRIED && entry.state() == State.BINDING)) {
-                moveLocked(State.BACKING_OFF, entry.queued().failed(clock.instant()));
+                arriveLocked(State.BACKING_OFF, entry.queued().failed(clock.instant()), ATTEMPT_FAILED);
             }
         } finally {
             lock.unlock();
@@ -250,7 +259,7 @@ public final class SchedulingQueue {
                 events.add(event);
             }
             for (QueuedPod helped : waiting.helpedBy(event, rules)) {
-                moveLocked(State.BACKING_OFF, helped);
+                arriveLocked(State.BACKING_OFF, helped, event.kind().metricLabel());
             }
         } finally {
             lock.unlock();
@@ -264,7 +273,7 @@ public final class SchedulingQueue {
             Instant now = clock.instant();
             while (waiting.longest() != null
                     && !waiting.longest().queuedAt().plus(MAX_UNSCHEDULABLE).isAfter(now)) {
-                enqueueLocked(waiting.longest());
+                enqueueLocked(waiting.longest(), "UnschedulableTimeout");
             }
         } finally {
             lock.unlock();
@@ -325,8 +334,23 @@ public final class SchedulingQueue {
     }
 
     @GuardedBy("lock")
-    private void enqueueLocked(QueuedPod queued) {
-        moveLocked(rules.holdsBack(queued.pod()) ? State.HELD : State.READY, queued);
+    private void enqueueLocked(QueuedPod queued, String event) {
+        arriveLocked(rules.holdsBack(queued.pod()) ? State.HELD : State.READY, queued, event);
+    }
+
+    @GuardedBy("lock")
+    private void arriveLocked(State state, QueuedPod queued, String event) {
+        Entry before = entries.get(queued.uid());
+        moveLocked(state, queued);
+        if (before == null || before.state() != state) {
+            arrivals.accept(
+                    switch (state) {
+                        case READY -> "active";
+                        case BACKING_OFF -> "backoff";
+                        default -> "unschedulable";
+                    },
+                    event);
+        }
     }
 
     @GuardedBy("lock")
@@ -371,7 +395,7 @@ public final class SchedulingQueue {
     @GuardedBy("lock")
     private void flushBackoffLocked(Instant now) {
         while (!backingOff.isEmpty() && !endOfBackoff(backingOff.first()).isAfter(now)) {
-            enqueueLocked(backingOff.first());
+            enqueueLocked(backingOff.first(), "BackoffComplete");
         }
     }
 }

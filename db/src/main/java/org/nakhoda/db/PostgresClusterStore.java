@@ -37,6 +37,7 @@ import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.CommitObserver;
 import org.nakhoda.db.store.CompactedException;
 import org.nakhoda.db.store.DatabaseRollback;
+import org.nakhoda.db.store.DatabaseStatistics;
 import org.nakhoda.db.store.EncryptionKeyStatus;
 import org.nakhoda.db.store.FieldValue;
 import org.nakhoda.db.store.HistoryReader;
@@ -45,7 +46,6 @@ import org.nakhoda.db.store.ObjectIndexer;
 import org.nakhoda.db.store.StoreStats;
 import org.nakhoda.db.store.StoreUsage;
 import org.nakhoda.db.store.StoredObject;
-import org.nakhoda.db.store.WalFsyncCount;
 import org.nakhoda.db.store.WatchStream;
 import org.nakhoda.db.store.Write;
 import org.nakhoda.db.store.WriteOutcome;
@@ -77,7 +77,7 @@ final class PostgresClusterStore implements ClusterStore, RoleSwitchableStore {
     private final ExecutorService history =
             Executors.newFixedThreadPool(HISTORY_THREADS, DaemonThreadFactory.named("store-history"));
     private final ExecutorService probes = Executors.newCachedThreadPool(DaemonThreadFactory.named("store-probe"));
-    private final FsyncCountQuery fsyncs;
+    private final DatabaseStatisticsQuery fsyncs;
     private final DatabaseWriteProbe probe;
     private final MasterEncryptionKeys keys;
     private final ListSnapshotCache recentLists;
@@ -111,7 +111,7 @@ final class PostgresClusterStore implements ClusterStore, RoleSwitchableStore {
         this.replayed = new StandbyAwareHistory(reader, server.dataSource());
         this.keys = new MasterEncryptionKeys(options.encryption().configuration());
         this.probe = new DatabaseWriteProbe(server, probes, options.probeDeadline(), this::leads);
-        this.fsyncs = new FsyncCountQuery(server.dataSource(), probes);
+        this.fsyncs = new DatabaseStatisticsQuery(server.dataSource(), probes);
         this.feed = new WatchCache(
                 ClusterStateSnapshot.of(Revision.NONE, List.of()),
                 Revision.NONE,
@@ -417,7 +417,7 @@ final class PostgresClusterStore implements ClusterStore, RoleSwitchableStore {
     }
 
     @Override
-    public Optional<WalFsyncCount> logFsyncs() {
+    public Optional<DatabaseStatistics> databaseStatistics() {
         return fsyncs.ask();
     }
 

@@ -20,7 +20,7 @@ import org.nakhoda.db.postgres.DatabaseTemplate;
 import org.nakhoda.db.postgres.EmbeddedPostgres;
 import org.nakhoda.db.postgres.ExternalPostgres;
 import org.nakhoda.db.store.ClusterStore;
-import org.nakhoda.db.store.WalFsyncCount;
+import org.nakhoda.db.store.DatabaseStatistics;
 import org.nakhoda.db.store.WriteOutcome;
 
 /** What the database says of its fsyncs, and what becomes of the question when it says nothing. */
@@ -46,11 +46,11 @@ class WalFsyncStatsTest {
         DatabaseServer server = embedded(Duration.ofSeconds(30));
         try (ClusterStore store =
                 ClusterStoreFactory.openOver(server, SampleObjects.INDEXER, StoreOptions.defaults())) {
-            WalFsyncCount before = told(store, any -> true);
+            DatabaseStatistics before = told(store, any -> true);
 
             write(store, "a");
 
-            WalFsyncCount after = told(store, now -> now.count() >= before.count() + WRITES);
+            DatabaseStatistics after = told(store, now -> now.count() >= before.count() + WRITES);
             assertThat(after.took().orElseThrow()).isGreaterThan(before.took().orElseThrow());
         }
     }
@@ -63,11 +63,11 @@ class WalFsyncStatsTest {
             Eventually.is(
                     () -> assertThat(masters.leader().masters().orElseThrow().status())
                             .allMatch(status -> status.synchronous()));
-            WalFsyncCount before = told(follower, any -> true);
+            DatabaseStatistics before = told(follower, any -> true);
 
             write(masters.leader(), "a");
 
-            WalFsyncCount after = told(follower, now -> now.count() >= before.count() + WRITES);
+            DatabaseStatistics after = told(follower, now -> now.count() >= before.count() + WRITES);
             assertThat(after.took().orElseThrow()).isGreaterThan(before.took().orElseThrow());
         }
     }
@@ -80,9 +80,9 @@ class WalFsyncStatsTest {
             DatabaseServer server = new ExternalPostgres(postgres.database(), Duration.ofSeconds(30));
             try (ClusterStore store =
                     ClusterStoreFactory.openOver(server, SampleObjects.INDEXER, StoreOptions.defaults())) {
-                WalFsyncCount before = told(store, any -> true);
+                DatabaseStatistics before = told(store, any -> true);
                 write(store, "a");
-                WalFsyncCount after = told(store, now -> now.count() >= before.count() + WRITES);
+                DatabaseStatistics after = told(store, now -> now.count() >= before.count() + WRITES);
                 assertThat(after.took()).as("zero would be a wrong answer").isEmpty();
 
                 TestServers.execute(server, "alter system set track_wal_io_timing = on");
@@ -103,8 +103,8 @@ class WalFsyncStatsTest {
 
             signal("STOP", server.pid());
             try {
-                assertThat(store.logFsyncs()).isEmpty();
-                assertThat(store.logFsyncs()).as("asked again").isEmpty();
+                assertThat(store.databaseStatistics()).isEmpty();
+                assertThat(store.databaseStatistics()).as("asked again").isEmpty();
             } finally {
                 signal("CONT", server.pid());
             }
@@ -120,14 +120,14 @@ class WalFsyncStatsTest {
 
         store.close();
 
-        assertThat(store.logFsyncs()).isEmpty();
+        assertThat(store.databaseStatistics()).isEmpty();
     }
 
     /** The first answer that is what is waited for. One that comes too late on a busy machine is asked for again. */
-    private static WalFsyncCount told(ClusterStore store, Predicate<WalFsyncCount> awaited) throws Exception {
-        AtomicReference<WalFsyncCount> answer = new AtomicReference<>();
+    private static DatabaseStatistics told(ClusterStore store, Predicate<DatabaseStatistics> awaited) throws Exception {
+        AtomicReference<DatabaseStatistics> answer = new AtomicReference<>();
         Eventually.holds(() -> {
-            store.logFsyncs().filter(awaited).ifPresent(answer::set);
+            store.databaseStatistics().filter(awaited).ifPresent(answer::set);
             return answer.get() != null;
         });
         return answer.get();

@@ -8,11 +8,13 @@ import java.time.InstantSource;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
+import org.nakhoda.client.component.ComponentPages;
 import org.nakhoda.config.settings.Settings;
 import org.nakhoda.node.cgroup.CgroupStatsReader;
 import org.nakhoda.node.cri.CriClient;
 import org.nakhoda.node.pod.PodStatusSink;
 import org.nakhoda.node.pod.PodWorkers;
+import org.nakhoda.node.registration.NodeRegistration;
 import org.nakhoda.node.runtime.PodRuntimeStateReader;
 import org.nakhoda.node.server.AgentServer;
 import org.nakhoda.node.server.CheckpointEndpoint;
@@ -85,6 +87,7 @@ final class AgentServerModule {
                 new RunningPodsEndpoint(cri),
                 ConfigzEndpoint.of(
                         settings, parts.files.logs(), around.runtime().systemdCgroups()),
+                new ComponentPages(settings, NodeRegistration.VERSION, clock),
                 client.getKubernetesSerialization());
         around.keep(new ExecStdinDrainer(cri, executor)).start();
         TokenAuthorizer tokens = new TokenAuthorizer(new DelegatedAuthClient(client, settings.nodeName()), clock);

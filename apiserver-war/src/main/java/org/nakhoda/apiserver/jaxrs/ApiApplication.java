@@ -22,6 +22,7 @@ import org.nakhoda.apiserver.jaxrs.resource.BackupResource;
 import org.nakhoda.apiserver.jaxrs.resource.ConsoleApiResource;
 import org.nakhoda.apiserver.jaxrs.resource.ConsoleResource;
 import org.nakhoda.apiserver.jaxrs.resource.CoreApiResource;
+import org.nakhoda.apiserver.jaxrs.resource.FlagzResource;
 import org.nakhoda.apiserver.jaxrs.resource.FlowControlDebugResource;
 import org.nakhoda.apiserver.jaxrs.resource.GroupVersionResource;
 import org.nakhoda.apiserver.jaxrs.resource.HealthResource;
@@ -31,6 +32,7 @@ import org.nakhoda.apiserver.jaxrs.resource.IssuerKeysResource;
 import org.nakhoda.apiserver.jaxrs.resource.MetricsResource;
 import org.nakhoda.apiserver.jaxrs.resource.OpenApiResource;
 import org.nakhoda.apiserver.jaxrs.resource.RootResource;
+import org.nakhoda.apiserver.jaxrs.resource.StatuszResource;
 import org.nakhoda.apiserver.jaxrs.resource.VersionResource;
 import org.nakhoda.apiserver.jaxrs.resource.ViewsResource;
 import org.nakhoda.apiserver.request.ApiRequest;
@@ -72,6 +74,8 @@ final class ApiApplication extends ResourceConfig {
                 new HealthResource(endpoints.health()),
                 new VersionResource(endpoints.version()),
                 new MetricsResource(endpoints.metrics(), endpoints.health()),
+                new StatuszResource(endpoints.pages()),
+                new FlagzResource(endpoints.pages()),
                 new FlowControlDebugResource(endpoints.flowControl()),
                 new IssuerConfigurationResource(endpoints.issuer()),
                 new IssuerKeysResource(endpoints.issuer()),

@@ -1,6 +1,8 @@
 package org.nakhoda.apiserver.registry;
 
+import io.prometheus.metrics.core.metrics.Histogram;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.nakhoda.apiserver.admission.AdmissionContext;
 import org.nakhoda.apiserver.admission.AdmissionPlugin;
@@ -9,6 +11,7 @@ import org.nakhoda.apiserver.admission.AdmissionPlugin.Operation;
 import org.nakhoda.apiserver.admission.AllocatingWriteHook;
 import org.nakhoda.apiserver.admission.AllocatingWriteHook.Reservation;
 import org.nakhoda.apiserver.admission.ObjectKind;
+import org.nakhoda.client.metrics.MetricRegistry;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -20,7 +23,29 @@ final class AdmissionChain implements AdmissionInvoker {
     private final List<AdmissionPlugin> steps;
     private final List<AllocatingWriteHook> hooks;
 
-    AdmissionChain(List<AdmissionPlugin> steps, List<AllocatingWriteHook> hooks) {
+    private final Optional<Histogram> durations;
+
+    /** For requests that store nothing, which are not timed. */
+    AdmissionChain(List<AdmissionPlugin> steps) {
+        this(steps, List.of(), Optional.empty());
+    }
+
+    AdmissionChain(List<AdmissionPlugin> steps, List<AllocatingWriteHook> hooks, MetricRegistry metrics) {
+        this(
+                steps,
+                hooks,
+                Optional.of(metrics.histogram(
+                        "apiserver_admission_step_admission_duration_seconds",
+                        "Duration of all admission plugins of one type in seconds.",
+                        new double[] {0.005, 0.025, 0.1, 0.5, 1, 2.5},
+                        "type",
+                        "operation",
+                        "rejected")));
+    }
+
+    private AdmissionChain(
+            List<AdmissionPlugin> steps, List<AllocatingWriteHook> hooks, Optional<Histogram> durations) {
+        this.durations = durations;
         this.steps = List.copyOf(steps);
         this.hooks = List.copyOf(hooks);
     }
@@ -94,6 +119,10 @@ final class AdmissionChain implements AdmissionInvoker {
     /** Runs the steps once more if a webhook or a policy changed the object. */
     @Override
     public void mutate(AdmissionRequest request) {
+        timed("admit", request, this::runMutations);
+    }
+
+    private void runMutations(AdmissionRequest request) {
         do {
             for (AdmissionPlugin step : steps) {
                 if (step.handles(request)) {
@@ -105,6 +134,26 @@ final class AdmissionChain implements AdmissionInvoker {
 
     @Override
     public void validate(AdmissionRequest request) {
+        timed("validate", request, this::runValidations);
+    }
+
+    private void timed(String type, AdmissionRequest request, Consumer<AdmissionRequest> step) {
+        long began = System.nanoTime();
+        String rejected = "true";
+        try {
+            step.accept(request);
+            rejected = "false";
+        } finally {
+            if (durations.isPresent()) {
+                durations
+                        .get()
+                        .labelValues(type, request.operation().name(), rejected)
+                        .observe(MetricRegistry.secondsSince(began));
+            }
+        }
+    }
+
+    private void runValidations(AdmissionRequest request) {
         for (AdmissionPlugin step : steps) {
             if (step.handles(request)) {
                 step.validate(request);

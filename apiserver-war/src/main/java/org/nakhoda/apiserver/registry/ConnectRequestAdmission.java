@@ -23,7 +23,7 @@ public final class ConnectRequestAdmission {
 
     public ConnectRequestAdmission(List<AdmissionPlugin> admission, Authorizer authorizer) {
         this.authorizer = authorizer;
-        this.admission = new AdmissionChain(admission, List.of());
+        this.admission = new AdmissionChain(admission);
     }
 
     /** @throws ApiException if the connection is refused */

@@ -33,6 +33,7 @@ import org.nakhoda.apiserver.request.ResourcePath;
 import org.nakhoda.apiserver.request.SubresourceHandler;
 import org.nakhoda.apiserver.request.representation.StoredToServedConverter;
 import org.nakhoda.apiserver.security.authz.Authorizer;
+import org.nakhoda.client.metrics.MetricRegistry;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.StoredObject;
 
@@ -79,6 +80,7 @@ public final class Registry {
             WatchHandler watches,
             HistoricalReads past,
             Authorizer authorizer,
+            MetricRegistry metrics,
             Clock clock) {
         this.store = store;
         this.catalogue = catalogue;
@@ -86,7 +88,7 @@ public final class Registry {
 
         this.watches = watches;
         StoreCommitter commits = new StoreCommitter(store, catalogue);
-        AdmissionChain chain = new AdmissionChain(admission, hooks);
+        AdmissionChain chain = new AdmissionChain(admission, hooks, metrics);
         ReadBarrier barrier = new ReadBarrier(store);
         this.past = past;
         this.get = new GetHandler(store, barrier, past);

@@ -31,7 +31,7 @@ public final class ReviewHandler implements SubresourceHandler {
         this.asked = asked;
         this.body = body;
         this.answerer = answerer;
-        this.admission = new AdmissionChain(admission, List.of());
+        this.admission = new AdmissionChain(admission);
     }
 
     /** Which requests these questions are. */

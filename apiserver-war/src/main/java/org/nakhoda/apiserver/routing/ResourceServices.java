@@ -6,6 +6,7 @@ import org.nakhoda.apiserver.discovery.DiscoveryEndpoints;
 import org.nakhoda.apiserver.discovery.VersionEndpoint;
 import org.nakhoda.apiserver.discovery.openapi.OpenApiEndpoints;
 import org.nakhoda.apiserver.monitoring.health.HealthEndpoints;
+import org.nakhoda.apiserver.monitoring.metrics.ComponentPagesEndpoint;
 import org.nakhoda.apiserver.monitoring.metrics.MetricsEndpoint;
 import org.nakhoda.apiserver.registry.Registry;
 import org.nakhoda.apiserver.registry.backup.BackupEndpoint;
@@ -21,6 +22,7 @@ public record ResourceServices(
         VersionEndpoint version,
         HealthEndpoints health,
         MetricsEndpoint metrics,
+        ComponentPagesEndpoint pages,
         FlowControlDumps flowControl,
         IssuerDiscovery issuer,
         HistoryEndpoints history,

@@ -9,10 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
+import org.nakhoda.apiserver.monitoring.metrics.ComponentPagesEndpoint;
 import org.nakhoda.apiserver.monitoring.metrics.MetricsEndpoint;
 import org.nakhoda.apiserver.request.ApiHandler;
 import org.nakhoda.apiserver.request.ApiRequest;
@@ -30,11 +29,11 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The ports on which kube-scheduler and kube-controller-manager are scraped. Their requests pass the API's filters, so the same
- * credentials and permissions apply, but only the metrics and the health checks are served.
+ * credentials and permissions apply, but only the metrics, the health checks and the status pages are served.
  */
 final class ComponentMetricsPorts implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ComponentMetricsPorts.class);
-    private static final Set<String> PATHS = Set.of("/metrics", "/metrics/slis", "/healthz", "/livez", "/readyz");
+
     private static final TransportLimits.Room ROOM = new TransportLimits.Room(16 << 20, Duration.ofMinutes(2));
     private static final TransportLimits LIMITS = new TransportLimits(256, 32, 0, ROOM, ROOM, ROOM);
 
@@ -66,9 +65,9 @@ final class ComponentMetricsPorts implements AutoCloseable {
     private record Handler(ControlPlaneComponentType component, ApiHandler api) implements HttpRequestHandler {
         @Override
         public ApiResponse handle(ApiRequest request) {
-            if (!request.method().equals("GET") || !PATHS.contains(request.pathText())) {
-                return ApiResponse.of(
-                        ApiException.of(Reason.NOT_FOUND, "this port serves only GET of " + new TreeSet<>(PATHS)));
+            if (!request.method().equals("GET") || !ComponentPagesEndpoint.PATHS.contains(request.pathText())) {
+                return ApiResponse.of(ApiException.of(
+                        Reason.NOT_FOUND, "this port serves only GET of " + ComponentPagesEndpoint.PATHS));
             }
             Map<String, List<String>> query = new HashMap<>(request.query());
             query.put(MetricsEndpoint.COMPONENT_PARAMETER, List.of(component.component()));

@@ -54,6 +54,7 @@ final class RegistryModule implements AutoCloseable {
                 new WatchHandler(store, context.timer()),
                 new HistoricalReads(store, security.historyAuthorizer, clock),
                 security.authorizer,
+                context.metrics(),
                 clock);
     }
 

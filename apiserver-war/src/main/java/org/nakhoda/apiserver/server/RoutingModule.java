@@ -15,6 +15,7 @@ import org.nakhoda.apiserver.extension.aggregation.ApiServiceController;
 import org.nakhoda.apiserver.ha.forwarding.LeaderForwarder;
 import org.nakhoda.apiserver.monitoring.health.HealthCheck;
 import org.nakhoda.apiserver.monitoring.health.HealthEndpoints;
+import org.nakhoda.apiserver.monitoring.metrics.ComponentPagesEndpoint;
 import org.nakhoda.apiserver.monitoring.metrics.RequestMetrics;
 import org.nakhoda.apiserver.monitoring.metrics.RequestMetricsObserver;
 import org.nakhoda.apiserver.registry.backup.BackupEndpoint;
@@ -26,6 +27,7 @@ import org.nakhoda.apiserver.routing.RemoteServerPathMatcher;
 import org.nakhoda.apiserver.routing.ResourceServices;
 import org.nakhoda.apiserver.security.audit.AuditSubsystem;
 import org.nakhoda.apiserver.security.serviceaccount.IssuerDiscovery;
+import org.nakhoda.client.component.ComponentPages;
 import org.nakhoda.config.settings.Settings;
 import org.nakhoda.db.store.ClusterStore;
 
@@ -106,6 +108,7 @@ final class RoutingModule implements AutoCloseable {
                 new VersionEndpoint(version),
                 new HealthEndpoints(List.of(HealthCheck.ping()), monitoring.readiness.checks()),
                 monitoring.metrics,
+                new ComponentPagesEndpoint(new ComponentPages(settings, version.gitVersion(), context.clock())),
                 flowControl.dumps(),
                 new IssuerDiscovery(security.issuers, security.verificationKeys),
                 new HistoryEndpoints(store, catalogue, security.historyAuthorizer),

@@ -19,13 +19,13 @@ import org.nakhoda.config.backup.WriteOrigin;
 import org.nakhoda.db.membership.MasterAdministration;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.CommitObserver;
+import org.nakhoda.db.store.DatabaseStatistics;
 import org.nakhoda.db.store.EncodedDocument;
 import org.nakhoda.db.store.ListResult;
 import org.nakhoda.db.store.StoreEvent;
 import org.nakhoda.db.store.StoreException;
 import org.nakhoda.db.store.StoreStats;
 import org.nakhoda.db.store.StoredObject;
-import org.nakhoda.db.store.WalFsyncCount;
 import org.nakhoda.db.store.WatchStream;
 import org.nakhoda.db.store.Write;
 import org.nakhoda.db.store.WriteOutcome;
@@ -55,7 +55,7 @@ public class MemoryStore implements ClusterStore {
     private volatile Optional<Long> epoch = Optional.of(1L);
     private volatile Optional<MasterAdministration> masters = Optional.empty();
     private volatile Optional<String> fault = Optional.empty();
-    private volatile Optional<WalFsyncCount> fsyncs = Optional.empty();
+    private volatile Optional<DatabaseStatistics> fsyncs = Optional.empty();
     private volatile Runnable beforeCommit = () -> {};
 
     public MemoryStore() {
@@ -94,7 +94,7 @@ public class MemoryStore implements ClusterStore {
     }
 
     /** What a database would say of its log; null if it is silent. */
-    public void fsyncs(WalFsyncCount told) {
+    public void fsyncs(DatabaseStatistics told) {
         fsyncs = Optional.ofNullable(told);
     }
 
@@ -338,7 +338,7 @@ public class MemoryStore implements ClusterStore {
     }
 
     @Override
-    public Optional<WalFsyncCount> logFsyncs() {
+    public Optional<DatabaseStatistics> databaseStatistics() {
         return fsyncs;
     }
 

@@ -127,11 +127,11 @@ public interface ClusterStore extends AutoCloseable {
     }
 
     /**
-     * How often this master's own database has made its log durable; for metrics. Waits for the database a second at most.
+     * The size and the fsyncs of this master's own database, for metrics. Waits for the database a second at most.
      *
      * @return empty if the database is silent, or does not count that
      */
-    default Optional<WalFsyncCount> logFsyncs() {
+    default Optional<DatabaseStatistics> databaseStatistics() {
         return Optional.empty();
     }
 

@@ -118,7 +118,7 @@ final class AgentRequestDispatcher extends SimpleChannelInboundHandler<FullHttpR
                 streams.open(channel, request, route);
                 tunnel = true;
             } else {
-                pages.answer(channel, route);
+                pages.answer(channel, route, request.headers().get(HttpHeaderNames.ACCEPT, ""));
             }
         } finally {
             if (tunnel) {

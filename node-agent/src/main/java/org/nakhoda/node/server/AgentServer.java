@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.nakhoda.node.budget.UnauthenticatedConnectionLimit;
@@ -36,6 +37,8 @@ public final class AgentServer implements AutoCloseable {
     /** The command of an exec is in the URL. */
     private static final int MAX_REQUEST_LINE = 128 * 1024;
 
+    private static final int AUTHORITY_CHECK_SECONDS = 2;
+
     private final EventLoopGroup loops =
             new MultiThreadIoEventLoopGroup(2, new DefaultThreadFactory("server", true), EpollIoHandler.newFactory());
     private final UnauthenticatedConnectionLimit anonymous = new UnauthenticatedConnectionLimit();
@@ -50,6 +53,7 @@ public final class AgentServer implements AutoCloseable {
     private volatile SslContext tls;
 
     private Channel listener;
+    private volatile FileTime authorityModified;
 
     /** The files of the server's identity and of the authority that clients' certificates must be from, in PEM. */
     public record Identity(Path certificate, Path key, Path authority) {
@@ -87,8 +91,23 @@ public final class AgentServer implements AutoCloseable {
     }
 
     /** The identity's files have others in them: who connects from now on is shown the new certificate. */
-    public void renewed() throws IOException {
+    public synchronized void renewed() throws IOException {
+        authorityModified = Files.getLastModifiedTime(identity.authority);
         tls = identity.tls();
+    }
+
+    private void reloadChangedAuthority() {
+        try {
+            if (tls != null && !Files.getLastModifiedTime(identity.authority).equals(authorityModified)) {
+                renewed();
+                LOG.info("Reloaded the client CA {}", identity.authority);
+            }
+        } catch (IOException | IllegalArgumentException e) {
+            LOG.warn(
+                    "Failed to reload the client CA {}, keeping the previous one: {}",
+                    identity.authority,
+                    e.getMessage());
+        }
     }
 
     /**
@@ -130,6 +149,12 @@ public final class AgentServer implements AutoCloseable {
         } catch (Exception e) {
             throw new IOException("cannot listen on port " + port + ": " + e.getMessage(), e);
         }
+        listener.eventLoop()
+                .scheduleWithFixedDelay(
+                        () -> executor.execute(this::reloadChangedAuthority),
+                        AUTHORITY_CHECK_SECONDS,
+                        AUTHORITY_CHECK_SECONDS,
+                        TimeUnit.SECONDS);
         int actual = ((InetSocketAddress) listener.localAddress()).getPort();
         LOG.info("Listening on port {}", actual);
         return actual;

@@ -13,6 +13,8 @@ import io.netty.handler.codec.http.HttpVersion;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.List;
+import org.nakhoda.client.component.ComponentPages;
 import org.nakhoda.client.metrics.MetricRegistry;
 import org.nakhoda.node.stats.StatsEndpoints;
 import org.slf4j.Logger;
@@ -24,6 +26,8 @@ public final class NodeAndPodInfoEndpoints {
     private static final String PLAIN = "text/plain; charset=utf-8";
     private static final String METRICS = MetricRegistry.CONTENT_TYPE;
     private static final String JSON = "application/json";
+    private static final String COMPONENT = "kubelet";
+    private static final List<String> STATUS_PATHS = List.of("/configz", "/flagz", "/healthz", "/metrics", "/statusz");
 
     private final PodLookup pods;
     private final ContainerLogsEndpoint logs;
@@ -32,6 +36,7 @@ public final class NodeAndPodInfoEndpoints {
     private final CheckpointEndpoint checkpoints;
     private final RunningPodsEndpoint running;
     private final String config;
+    private final ComponentPages pages;
     private final KubernetesSerialization serialization;
 
     public NodeAndPodInfoEndpoints(
@@ -42,6 +47,7 @@ public final class NodeAndPodInfoEndpoints {
             CheckpointEndpoint checkpoints,
             RunningPodsEndpoint running,
             String config,
+            ComponentPages pages,
             KubernetesSerialization serialization) {
         this.pods = pods;
         this.logs = logs;
@@ -50,10 +56,11 @@ public final class NodeAndPodInfoEndpoints {
         this.checkpoints = checkpoints;
         this.running = running;
         this.config = config;
+        this.pages = pages;
         this.serialization = serialization;
     }
 
-    void answer(Channel channel, ParsedAgentPath route) throws HttpErrorException {
+    void answer(Channel channel, ParsedAgentPath route, String accept) throws HttpErrorException {
         switch (route.endpoint()) {
             case CHECKPOINT -> send(channel, JSON, checkpoints.make(route));
             case SYSTEM_LOGS -> systemLog(channel, route);
@@ -62,6 +69,8 @@ public final class NodeAndPodInfoEndpoints {
             case PODS -> send(channel, JSON, serialization.asJson(list()));
             case RUNNING_PODS -> send(channel, JSON, serialization.asJson(running.list()));
             case CONFIG -> send(channel, JSON, config);
+            case FLAGS -> send(channel, pages.flagz(COMPONENT, accept));
+            case STATUS -> send(channel, pages.statusz(COMPONENT, STATUS_PATHS, accept));
             case METRICS -> send(channel, METRICS, stats.metrics());
             case RESOURCE_METRICS -> send(channel, METRICS, stats.resources());
             case CADVISOR_METRICS -> send(channel, METRICS, stats.cadvisor());
@@ -85,6 +94,10 @@ public final class NodeAndPodInfoEndpoints {
 
     private PodList list() {
         return new PodListBuilder().withItems(new ArrayList<>(pods.all())).build();
+    }
+
+    private static void send(Channel channel, ComponentPages.Page page) {
+        send(channel, page.contentType(), page.body());
     }
 
     private static void send(Channel channel, String type, String body) {

@@ -19,6 +19,8 @@ record ParsedAgentPath(Endpoint endpoint, List<String> segments, QueryParameters
         PODS("/pods/?", "pods", "proxy"),
         RUNNING_PODS("/runningpods/?", "pods", "proxy"),
         CONFIG("/configz", "configz", "proxy"),
+        FLAGS("/flagz", "configz", "proxy"),
+        STATUS("/statusz", "statusz"),
         METRICS("/metrics", "metrics"),
         RESOURCE_METRICS("/metrics/resource", "metrics"),
         CADVISOR_METRICS("/metrics/cadvisor", "metrics"),

@@ -13,6 +13,7 @@ import io.netty.handler.codec.http.DefaultFullHttpRequest;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.ssl.util.SelfSignedCertificate;
+import java.io.IOException;
 import java.math.BigInteger;
 import java.net.Socket;
 import java.net.URI;
@@ -56,7 +57,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.api.revocation.IssuedCertificate;
 import org.nakhoda.api.revocation.Revocation;
 import org.nakhoda.api.x509.Pem;
+import org.nakhoda.client.component.ComponentPages;
 import org.nakhoda.client.metrics.MetricRegistry;
+import org.nakhoda.config.settings.Settings;
 import org.nakhoda.node.activity.OperationMetrics;
 import org.nakhoda.node.budget.UnauthenticatedConnectionLimit;
 import org.nakhoda.node.cgroup.CgroupStatsReader;
@@ -160,6 +163,16 @@ class AgentServerTest {
                         new CheckpointEndpoint(NO_PODS, reader, cri, file, clock),
                         new RunningPodsEndpoint(cri),
                         "{}",
+                        new ComponentPages(
+                                Settings.of(Map.of(
+                                        "data-dir",
+                                        folder.toString(),
+                                        "node-name",
+                                        "worker-1",
+                                        "node-address",
+                                        "192.0.2.1")),
+                                "v1",
+                                clock),
                         new KubernetesSerialization()),
                 new StreamingEndpoints(NO_PODS, reader, cri),
                 executor);
@@ -288,6 +301,31 @@ class AgentServerTest {
 
         assertThatThrownBy(() -> get("/healthz", "")).isInstanceOf(SSLHandshakeException.class);
         next.delete();
+    }
+
+    @Test
+    @Timeout(120)
+    void a_replaced_client_ca_is_used_without_a_restart() throws Exception {
+        KeyManager[] before = client("CN=admin,O=system:masters");
+        caKeys = KeyPairGenerator.getInstance("EC").generateKeyPair();
+        KeyManager[] after = client("CN=admin,O=system:masters");
+
+        Files.writeString(
+                folder.resolve("ca.crt"),
+                Pem.encode(Pem.CERTIFICATE, signed(CLIENT_CA, caKeys, true).getEncoded()));
+
+        while (!isAccepted(after)) {
+            Thread.sleep(100);
+        }
+        assertThat(isAccepted(before)).isFalse();
+    }
+
+    private boolean isAccepted(KeyManager[] client) throws Exception {
+        try {
+            return get("/statusz", "", client).body().startsWith("kubelet statusz");
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     private String send(String requests) throws Exception {

@@ -8,7 +8,7 @@ import org.nakhoda.apiserver.monitoring.metrics.MetricsEndpoint;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 
-/** The master's metrics in Prometheus' text format. */
+/** The master's metrics, for Prometheus. */
 @Path("metrics")
 public final class MetricsResource {
     private final MetricsEndpoint metrics;
@@ -21,9 +21,7 @@ public final class MetricsResource {
 
     @GET
     public ApiResponse scrape(@Context ApiRequest request) {
-        return request.parameter(MetricsEndpoint.COMPONENT_PARAMETER)
-                .map(metrics::scrape)
-                .orElseGet(metrics::scrape);
+        return metrics.scrape(request);
     }
 
     @GET

@@ -9,15 +9,21 @@ import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.prometheus.metrics.expositionformats.PrometheusProtobufWriter;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
 import org.nakhoda.apiserver.discovery.VersionInfo;
+import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.client.metrics.Buckets;
 import org.nakhoda.client.metrics.MetricRegistry;
@@ -26,6 +32,9 @@ import org.nakhoda.client.metrics.ProcessMetrics;
 /** {@code /metrics}: the API server's metrics, or with {@code ?component=} those of the scheduler or the controllers in this process. */
 public final class MetricsEndpoint implements AutoCloseable {
     public static final String COMPONENT_PARAMETER = "component";
+
+    /** Prometheus lists this type first when it wants native histograms. */
+    private static final String PROTOBUF = "application/vnd.google.protobuf";
 
     private final MetricRegistry own = new MetricRegistry();
     private final Map<String, MetricRegistry> components = new ConcurrentHashMap<>();
@@ -69,19 +78,52 @@ public final class MetricsEndpoint implements AutoCloseable {
         ProcessMetrics.registerVersion(metrics, VersionInfo.ofThisBuild().gitVersion());
     }
 
-    public ApiResponse scrape() {
-        beforehand.forEach(Runnable::run);
-        return response(Buckets.withGoLabels(registry.scrape(MetricRegistry.CONTENT_TYPE)) + own.scrape());
+    /**
+     * One at a time: a refresh replaces series, and a concurrent scrape would see some of them twice.
+     *
+     * @throws ApiException NOT_FOUND for an unknown component
+     */
+    public synchronized ApiResponse scrape(ApiRequest request) {
+        Optional<MetricRegistry> component =
+                request.parameter(COMPONENT_PARAMETER).map(this::component);
+        if (component.isEmpty()) {
+            beforehand.forEach(Runnable::run);
+        }
+        if (request.header("accept")
+                .filter(accept -> accept.startsWith(PROTOBUF))
+                .isPresent()) {
+            return new ApiResponse(
+                    200,
+                    Map.of(),
+                    new ApiResponse.Body.Whole(PrometheusProtobufWriter.CONTENT_TYPE, protobuf(component)));
+        }
+        return response(component
+                .map(MetricRegistry::scrape)
+                .orElseGet(() -> Buckets.withGoLabels(registry.scrape(MetricRegistry.CONTENT_TYPE)) + own.scrape()));
     }
 
-    /** @throws ApiException NOT_FOUND for an unknown component */
-    public ApiResponse scrape(String component) {
-        MetricRegistry metrics = components.get(component);
+    /** The only format that has native histograms. */
+    private byte[] protobuf(Optional<MetricRegistry> component) {
+        PrometheusProtobufWriter format = new PrometheusProtobufWriter();
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        out.writeBytes(component.orElse(own).scrape(format));
+        if (component.isEmpty()) {
+            try {
+                format.write(out, registry.getPrometheusRegistry().scrape());
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+        return out.toByteArray();
+    }
+
+    private MetricRegistry component(String name) {
+        MetricRegistry metrics = components.get(name);
         if (metrics == null) {
             throw ApiException.of(
                     Reason.NOT_FOUND, "the parameter component must be one of " + new TreeSet<>(components.keySet()));
         }
-        return response(metrics.scrape());
+        return metrics;
     }
 
     /** The registry's metrics in Prometheus' text format. */

@@ -17,9 +17,9 @@ import java.util.stream.Stream;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.config.encryption.KeyId;
 import org.nakhoda.db.store.ClusterStore;
+import org.nakhoda.db.store.DatabaseStatistics;
 import org.nakhoda.db.store.EncryptionKeyStatus;
 import org.nakhoda.db.store.StoreUsage;
-import org.nakhoda.db.store.WalFsyncCount;
 
 /** What the store does and holds, and its database. {@code apiserver_storage_objects} is Kubernetes' own. */
 public final class StoreMetrics {
@@ -50,6 +50,7 @@ public final class StoreMetrics {
     private final ClusterStore store;
     private final MultiGauge objects;
     private final MultiGauge keys;
+    private final MultiGauge size;
     private final ExternalCounterAdapter fsyncs;
     private final ExternalCounterAdapter fsyncSeconds;
 
@@ -91,6 +92,9 @@ public final class StoreMetrics {
                 registry, "nakhoda.database.wal.fsyncs", "", "WAL fsyncs of this master's database");
         this.fsyncSeconds = new ExternalCounterAdapter(
                 registry, "nakhoda.database.wal.fsync", "seconds", "Total duration of WAL fsyncs");
+        this.size = MultiGauge.builder("apiserver.storage.size.bytes")
+                .description("Size of the database on disk")
+                .register(registry);
         this.objects = MultiGauge.builder("apiserver.storage.objects")
                 .description("Objects by resource")
                 .register(registry);
@@ -149,9 +153,14 @@ public final class StoreMetrics {
                         .toList(),
                 true);
         refreshKeys(store.keyStatus());
-        Optional<WalFsyncCount> log = store.logFsyncs();
+        Optional<DatabaseStatistics> log = store.databaseStatistics();
+        size.register(
+                log.stream()
+                        .map(it -> MultiGauge.Row.of(Tags.of("storage_cluster_id", "postgresql"), it.bytes()))
+                        .toList(),
+                true);
         fsyncs.set(log.map(it -> OptionalDouble.of((double) it.count())).orElse(OptionalDouble.empty()));
-        fsyncSeconds.set(log.flatMap(WalFsyncCount::took)
+        fsyncSeconds.set(log.flatMap(DatabaseStatistics::took)
                 .map(took -> OptionalDouble.of(took.toNanos() / 1e9))
                 .orElse(OptionalDouble.empty()));
     }

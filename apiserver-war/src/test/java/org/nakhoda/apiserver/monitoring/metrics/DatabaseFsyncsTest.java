@@ -5,12 +5,15 @@ import static org.nakhoda.apiserver.discovery.Requests.text;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.apiserver.memory.MemoryStore;
-import org.nakhoda.db.store.WalFsyncCount;
+import org.nakhoda.apiserver.request.ApiRequest;
+import org.nakhoda.apiserver.security.authn.Authenticator.Credentials;
+import org.nakhoda.db.store.DatabaseStatistics;
 
 /** The database's own figures at {@code /metrics}: a series that is there is true. */
 class DatabaseFsyncsTest {
@@ -28,7 +31,8 @@ class DatabaseFsyncsTest {
     }
 
     private List<String> series() {
-        return text(route.scrape())
+        return text(route.scrape(new ApiRequest(
+                        "GET", List.of("metrics"), Map.of(), Map.of(), new byte[0], new Credentials(null, null), null)))
                 .lines()
                 .filter(line -> line.contains("nakhoda_database_") && !line.startsWith("# HELP"))
                 .toList();
@@ -36,7 +40,7 @@ class DatabaseFsyncsTest {
 
     @Test
     void they_are_counters_of_how_many_and_of_seconds() {
-        store.fsyncs(new WalFsyncCount(20, Optional.of(Duration.ofMillis(1500))));
+        store.fsyncs(new DatabaseStatistics(20, Optional.of(Duration.ofMillis(1500)), 0));
 
         assertThat(series())
                 .containsExactlyInAnyOrder(
@@ -48,7 +52,7 @@ class DatabaseFsyncsTest {
 
     @Test
     void a_time_that_is_not_measured_is_left_out() {
-        store.fsyncs(new WalFsyncCount(20, Optional.empty()));
+        store.fsyncs(new DatabaseStatistics(20, Optional.empty(), 0));
 
         assertThat(series())
                 .containsExactly(
@@ -57,13 +61,13 @@ class DatabaseFsyncsTest {
 
     @Test
     void while_the_database_is_silent_they_are_left_out_and_then_go_on() {
-        store.fsyncs(new WalFsyncCount(20, Optional.of(Duration.ofSeconds(1))));
+        store.fsyncs(new DatabaseStatistics(20, Optional.of(Duration.ofSeconds(1)), 0));
         assertThat(series()).isNotEmpty();
 
         store.fsyncs(null);
         assertThat(series()).isEmpty();
 
-        store.fsyncs(new WalFsyncCount(30, Optional.of(Duration.ofSeconds(2))));
+        store.fsyncs(new DatabaseStatistics(30, Optional.of(Duration.ofSeconds(2)), 0));
         assertThat(series())
                 .contains("nakhoda_database_wal_fsyncs_total 30.0", "nakhoda_database_wal_fsync_seconds_total 2.0");
     }

@@ -3,13 +3,21 @@ package org.nakhoda.apiserver.monitoring.metrics;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.prometheus.metrics.expositionformats.PrometheusProtobufWriter;
+import io.prometheus.metrics.expositionformats.generated.Metrics;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.apiserver.testing.SharedApiServer;
 import org.nakhoda.apiserver.testing.TestClient;
 import org.nakhoda.apiserver.testing.TestControllerManager;
+import tools.jackson.databind.JsonNode;
 
 class MetricsEndpointTest {
     private final TestClient admin = SharedApiServer.admin();
@@ -56,6 +64,10 @@ class MetricsEndpointTest {
                         sum("apiserver_request_total", resource, "verb=\"DELETE\"", "scope=\"namespace\""),
                         sum("apiserver_request_duration_seconds_bucket", resource, "verb=\"LIST\"", "le=\"60\""),
                         sum("apiserver_request_sli_duration_seconds_bucket", resource, "verb=\"LIST\"", "le=\"30\""),
+                        sum(
+                                "apiserver_admission_step_admission_duration_seconds_count",
+                                "type=\"admit\"",
+                                "operation=\"CREATE\""),
                         sum("apiserver_response_sizes_count", resource, "verb=\"LIST\""),
                         sum(
                                 "apiserver_admission_controller_admission_duration_seconds_count",
@@ -106,6 +118,50 @@ class MetricsEndpointTest {
             admin.delete(services + "/v1.outage.example.com").expect(200);
         }
         assertThat(sum("aggregator_unavailable_apiservice", name)).isZero();
+    }
+
+    @Test
+    void protobuf_has_native_histograms_beside_the_classic_buckets() throws IOException {
+        admin.get("/api/v1/services").expect(200);
+        InputStream body = new ByteArrayInputStream(
+                admin.get("/metrics", PrometheusProtobufWriter.CONTENT_TYPE).bytes());
+        Map<String, Metrics.MetricFamily> families = new HashMap<>();
+        while (body.available() > 0) {
+            Metrics.MetricFamily family = Metrics.MetricFamily.parseDelimitedFrom(body);
+            families.put(family.getName(), family);
+        }
+
+        assertThat(families).containsKey("jvm_memory_used_bytes");
+        Metrics.Histogram durations =
+                families.get("apiserver_request_duration_seconds").getMetric(0).getHistogram();
+        assertThat(durations.getSchema()).isEqualTo(3);
+        assertThat(durations.getPositiveSpanList()).isNotEmpty();
+        assertThat(durations.getBucketList()).isNotEmpty();
+    }
+
+    @Test
+    void statusz_and_flagz_are_text_unless_their_kind_is_requested() {
+        assertThat(admin.get("/statusz").text())
+                .startsWith("kube-apiserver statusz")
+                .contains("Binary version: v1.37.");
+        assertThat(admin.get("/flagz?component=kube-scheduler").text())
+                .startsWith("kube-scheduler flagz")
+                .contains("\ncluster-domain=cluster.local\n");
+
+        JsonNode flags = admin.get("/flagz", "application/json;v=v1beta1;g=config.k8s.io;as=Flagz")
+                .expect(200);
+        assertThat(flags.path("apiVersion").asString()).isEqualTo("config.k8s.io/v1beta1");
+        assertThat(flags.at("/flags/cluster-domain").asString()).isEqualTo("cluster.local");
+    }
+
+    @Test
+    void concurrent_scrapes_all_succeed() {
+        List<CompletableFuture<Integer>> scrapes = Stream.generate(() -> CompletableFuture.supplyAsync(
+                        () -> admin.get("/metrics").status(), task -> new Thread(task).start()))
+                .limit(16)
+                .toList();
+
+        assertThat(scrapes).extracting(CompletableFuture::join).containsOnly(200);
     }
 
     @Test

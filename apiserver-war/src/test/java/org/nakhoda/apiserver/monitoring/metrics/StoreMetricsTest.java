@@ -41,6 +41,8 @@ class StoreMetricsTest {
         assertThat(figure("nakhoda_store_commit_seconds_bucket{le=\"+Inf\"}")).isGreaterThanOrEqualTo(commits + 3);
         assertThat(figure("nakhoda_store_commit_seconds_sum")).isPositive();
         assertThat(figure("nakhoda_store_epoch")).isPositive();
+        assertThat(figure("apiserver_storage_size_bytes{storage_cluster_id=\"postgresql\"}"))
+                .isGreaterThan(1 << 20);
         admin.delete(limits + "/b").expect(200);
     }
 

@@ -5,6 +5,7 @@ import io.prometheus.metrics.core.metrics.Gauge;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.core.metrics.Info;
 import io.prometheus.metrics.core.metrics.Metric;
+import io.prometheus.metrics.expositionformats.ExpositionFormatWriter;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.ByteArrayOutputStream;
@@ -16,10 +17,13 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The metrics of one component. A name that is asked for again gives the same metric, so counters survive a change of leadership.
- * Exemplars and native histograms are off, because the library would start a thread for them that outlives the application. Thread-safe.
+ * Histograms have classic and native buckets. Exemplars are off, because the library would start a thread for them that outlives the application. Thread-safe.
  */
 public final class MetricRegistry {
     public static final String CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
+    /** Each native bucket is about 1.1 times as wide as the one before, as in Kubernetes. */
+    private static final int NATIVE_SCHEMA = 3;
+
     private static final PrometheusTextFormatWriter WRITER = PrometheusTextFormatWriter.create();
 
     private final PrometheusRegistry registry = new PrometheusRegistry();
@@ -59,7 +63,7 @@ public final class MetricRegistry {
                 .name(name)
                 .help(help)
                 .labelNames(labels)
-                .classicOnly()
+                .nativeInitialSchema(NATIVE_SCHEMA)
                 .classicUpperBounds(buckets)
                 .withoutExemplars()
                 .register(registry));
@@ -72,16 +76,20 @@ public final class MetricRegistry {
 
     /** All metrics in Prometheus' text format. */
     public String scrape() {
+        return Buckets.withGoLabels(new String(scrape(WRITER), StandardCharsets.UTF_8));
+    }
+
+    public byte[] scrape(ExpositionFormatWriter format) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         synchronized (scrapeLock) {
             refreshes.values().forEach(Runnable::run);
             try {
-                WRITER.write(out, registry.scrape());
+                format.write(out, registry.scrape());
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
         }
-        return Buckets.withGoLabels(out.toString(StandardCharsets.UTF_8));
+        return out.toByteArray();
     }
 
     /** @param began by {@link System#nanoTime} */

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.nakhoda.api.networking.DnsNetworkPolicyMode;
@@ -28,6 +29,16 @@ import org.nakhoda.config.settings.Settings;
 /** {@code DATA/run/settings.properties}: the resolved settings, for the other processes of this machine. */
 public final class SettingsFile {
     private static final Set<Setting> SECRET = Set.of(Setting.DATABASE_PASSWORD, Setting.REGISTRY_PROXY);
+
+    private static final Set<Setting> MAY_CONTAIN_CREDENTIALS = Set.of(
+            Setting.DATABASE_PASSWORD,
+            Setting.DATABASE_URL,
+            Setting.JOIN,
+            Setting.MANIFEST_URL,
+            Setting.MASTER_JAVA_OPTIONS,
+            Setting.OIDC_AUTH_PARAMETERS,
+            Setting.REGISTRY_MIRRORS,
+            Setting.REGISTRY_PROXY);
 
     private SettingsFile() {}
 
@@ -92,6 +103,16 @@ public final class SettingsFile {
             }
         });
         return lines;
+    }
+
+    /** All settings by key. Those that can contain credentials show only whether they are set. */
+    public static SortedMap<String, String> redacted(Settings settings) {
+        SortedMap<String, String> values = new TreeMap<>();
+        toMap(settings)
+                .forEach((setting, value) -> values.put(
+                        setting.key(),
+                        MAY_CONTAIN_CREDENTIALS.contains(setting) && !value.isEmpty() ? "REDACTED" : value));
+        return values;
     }
 
     static Map<Setting, String> toMap(Settings settings) {

@@ -228,4 +228,29 @@ class SettingsResolverTest {
     private Path write(String text) throws IOException {
         return Files.writeString(home.resolve("given.properties"), text);
     }
+
+    @Test
+    void settings_that_can_contain_credentials_are_redacted() {
+        Settings settings = Settings.of(Map.of(
+                "data-dir",
+                "/data",
+                "node-name",
+                "a",
+                "node-address",
+                "192.0.2.1",
+                "database-url",
+                "jdbc:postgresql://db/x?password=hunter2",
+                "database-user",
+                "u",
+                "database-password",
+                "hunter2",
+                "manifest-url",
+                "https://u:hunter2@example.com/pods"));
+
+        assertThat(SettingsFile.redacted(settings))
+                .containsEntry("node-name", "a")
+                .containsEntry("database-url", "REDACTED")
+                .containsEntry("join", "");
+        assertThat(SettingsFile.redacted(settings).toString()).doesNotContain("hunter2");
+    }
 }

@@ -138,7 +138,10 @@ public final class JobController implements Reconciler<ObjectName> {
         boolean settled = statuses.areSeenIn(job) && (writes.areSeen(key) || OwnerReferences.isTerminating(job));
         return metrics.timed(job, action -> {
             if (settled) {
-                return sync(key, started(job), claim(job), action);
+                // Copied before the pods are read. Otherwise a pod could still show its finalizer, be missing here, and
+                // count twice.
+                Set<String> counted = Set.copyOf(released);
+                return sync(key, started(job), claim(job), counted, action);
             }
             action.accept(JobMetrics.Action.RECONCILING);
             return Result.done();
@@ -197,21 +200,22 @@ public final class JobController implements Reconciler<ObjectName> {
                 .build();
     }
 
-    private Result sync(ObjectName key, Job job, List<Pod> all, Consumer<JobMetrics.Action> action) {
+    private Result sync(
+            ObjectName key, Job job, List<Pod> all, Set<String> counted, Consumer<JobMetrics.Action> action) {
         Instant now = clock.instant();
         List<Pod> active = all.stream().filter(PodStatusAccessors::isActive).toList();
         int terminating = (int) all.stream()
                 .filter(pod -> OwnerReferences.isTerminating(pod) && !PodStatusAccessors.isFinished(pod))
                 .count();
         FinishedPodCounter counters =
-                FinishedPodCounter.of(job, all, released, FinishedPodCounter.ActivePodHandling.KEPT);
+                FinishedPodCounter.of(job, all, counted, FinishedPodCounter.ActivePodHandling.KEPT);
         Optional<JobFinishReason> end = JobFinishReason.of(job, all, counters, now);
         if (end.isPresent()) {
             writes.delete(key, active, pod -> podControl.delete(job, pod));
             FinishedPodCounter last = FinishedPodCounter.of(
                     job,
                     all,
-                    released,
+                    counted,
                     end.get().complete()
                             ? FinishedPodCounter.ActivePodHandling.LET_GO
                             : FinishedPodCounter.ActivePodHandling.FAILED);
@@ -220,7 +224,7 @@ public final class JobController implements Reconciler<ObjectName> {
         }
         if (OwnerReferences.isTerminating(job)) {
             FinishedPodCounter last =
-                    FinishedPodCounter.of(job, all, released, FinishedPodCounter.ActivePodHandling.LET_GO);
+                    FinishedPodCounter.of(job, all, counted, FinishedPodCounter.ActivePodHandling.LET_GO);
             count(key, job, last, PodCounts.of(active, terminating), end);
             return untilDeadline(job, now);
         }

@@ -16,7 +16,9 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.client.event.EventRecorder;
 import org.nakhoda.client.informer.Informers;
@@ -36,7 +38,17 @@ class JobControllerTest {
     private final StubApiServer api = new StubApiServer();
     private final KubernetesClient client = api.client();
     private final List<Job> jobs = new ArrayList<>();
-    private final List<Pod> pods = new ArrayList<>();
+    private final Set<String> released = ConcurrentHashMap.newKeySet();
+    /** Runs while the controller reads the pods. */
+    private Runnable afterListing = () -> {};
+
+    private final List<Pod> pods = new ArrayList<>() {
+        @Override
+        public Stream<Pod> stream() {
+            afterListing.run();
+            return super.stream();
+        }
+    };
     private final MetricRegistry metrics = new MetricRegistry();
     private final JobController controller = new JobController(
             new FakeCache<>(jobs),
@@ -44,7 +56,7 @@ class JobControllerTest {
             client,
             new EventRecorder(client, "job-controller", "", Runnable::run, () -> NOON),
             new PodControlWithExpectations(new Informers(client, Runnable::run).of(Pod.class), "Job", () -> NOON),
-            ConcurrentHashMap.newKeySet(),
+            released,
             new JobMetrics(metrics),
             () -> NOON);
 
@@ -176,6 +188,19 @@ class JobControllerTest {
                 .contains(
                         "job_controller_job_pods_finished_total{completion_mode=\"NonIndexed\",result=\"succeeded\"} 1.0",
                         "job_controller_job_syncs_total{action=\"pods_created\",completion_mode=\"NonIndexed\",result=\"error\"} 1.0");
+    }
+
+    @Test
+    void a_counted_pod_is_not_counted_again_if_the_cache_catches_up_during_a_sync() {
+        jobs.add(job().editStatus().withSucceeded(1).endStatus().build());
+        pods.add(PodFixtures.inPhase(running("a"), "Succeeded"));
+        released.add(pods.get(0).getMetadata().getUid());
+        afterListing = released::clear;
+
+        controller.reconcile(COUNT);
+
+        assertThat(lastStatus().getSucceeded()).isEqualTo(1);
+        assertThat(lastStatus().getUncountedTerminatedPods().getSucceeded()).isEmpty();
     }
 
     @Test

@@ -98,6 +98,7 @@ public final class DaemonSetController implements Reconciler<ObjectName> {
             return Result.done();
         }
         DaemonSet set = found.get();
+        boolean cacheIsCurrent = writes.areSeen(key);
         LabelSelector selector = Selectors.of(set.getSpec().getSelector());
         if (selector.isEverything()) {
             events.warning(
@@ -122,7 +123,7 @@ public final class DaemonSetController implements Reconciler<ObjectName> {
         Instant now = clock.instant();
         Result result = Result.done();
         KubernetesClientException refusal = null;
-        if (writes.areSeen(key)) {
+        if (cacheIsCurrent) {
             try {
                 result = act(key, set, sites, strays(byNode, sites), hash, budget, now);
                 forget(set, known, hash, byNode);

@@ -40,7 +40,7 @@ public final class PodControlWithExpectations {
         });
     }
 
-    /** Whether the cache shows all that was written for an object. */
+    /** Whether the cache shows all that was written for an object. Ask before reading the pods, or they may be older than the answer. */
     public boolean areSeen(ObjectName owner) {
         return expectations.satisfied(owner);
     }

@@ -107,12 +107,13 @@ public final class StatefulSetController implements Reconciler<ObjectName> {
         }
         StatefulSet set = found.get();
         LabelSelector selector = Selectors.of(set.getSpec().getSelector());
+        boolean cacheIsCurrent = writes.areSeen(key);
         List<Pod> own = claim(set, selector);
         Revisions revisions = revisions(set, selector);
         Instant now = clock.instant();
         Result result = Result.done();
         KubernetesClientException refusal = null;
-        if (!OwnerReferences.isTerminating(set) && writes.areSeen(key)) {
+        if (!OwnerReferences.isTerminating(set) && cacheIsCurrent) {
             try {
                 result = act(key, set, own, revisions, now);
             } catch (KubernetesClientException e) {

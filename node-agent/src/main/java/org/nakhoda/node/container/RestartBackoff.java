@@ -1,7 +1,10 @@
 package org.nakhoda.node.container;
 
+import io.fabric8.kubernetes.api.model.Container;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.nakhoda.node.runtime.RuntimeContainer;
@@ -16,6 +19,9 @@ public final class RestartBackoff {
 
     private final Map<Key, Delay> delays = new ConcurrentHashMap<>();
 
+    /** The image and the resources of each container, as last seen. */
+    private final Map<Key, List<Object>> specifications = new ConcurrentHashMap<>();
+
     private final Duration longest;
 
     private record Key(String podUid, String container) {}
@@ -24,6 +30,16 @@ public final class RestartBackoff {
 
     public RestartBackoff(Duration longest) {
         this.longest = longest;
+    }
+
+    /** Resets the delay of a container whose image or resources have changed, because that may have fixed it. */
+    public void observe(String podUid, Container container) {
+        Key key = new Key(podUid, container.getName());
+        List<Object> now = Arrays.asList(container.getImage(), container.getResources());
+        List<Object> before = specifications.put(key, now);
+        if (before != null && !before.equals(now)) {
+            delays.remove(key);
+        }
     }
 
     /** When the container may run again. */
@@ -54,5 +70,6 @@ public final class RestartBackoff {
 
     public void forget(String podUid) {
         delays.keySet().removeIf(key -> key.podUid.equals(podUid));
+        specifications.keySet().removeIf(key -> key.podUid.equals(podUid));
     }
 }

@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.nakhoda.client.meta.Timestamps;
 import org.nakhoda.client.pod.PodResourceRequirements;
 import org.nakhoda.node.activity.OperationMetrics;
@@ -186,6 +187,8 @@ final class PodSync {
     }
 
     private PodPlan plan(PodWorkerState state, Pod pod, PodRuntimeState runtime, Instant now) {
+        Stream.concat(pod.getSpec().getInitContainers().stream(), pod.getSpec().getContainers().stream())
+                .forEach(container -> services.backoff().observe(state.identity.uid(), container));
         return PodPlan.of(
                 pod,
                 runtime,

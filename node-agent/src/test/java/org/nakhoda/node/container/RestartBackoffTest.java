@@ -2,6 +2,8 @@ package org.nakhoda.node.container;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.ContainerBuilder;
+import io.fabric8.kubernetes.api.model.Quantity;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -56,6 +58,31 @@ class RestartBackoffTest {
         }
 
         return waits;
+    }
+
+    @Test
+    void a_new_image_or_new_resources_reset_the_delay() {
+        RestartBackoff backoff = new RestartBackoff(Duration.ofMinutes(5));
+        Instant end = Instant.parse("2026-01-01T00:00:00Z");
+        ContainerBuilder container = new ContainerBuilder().withName("c").withImage("broken");
+        backoff.observe("pod", container.build());
+        backoff.restarted("pod", endedAt(end), end);
+
+        backoff.observe("pod", container.build());
+        assertThat(backoff.delay("pod", "c")).isEqualTo(Duration.ofSeconds(10));
+
+        backoff.observe("pod", container.withImage("fixed").build());
+        assertThat(backoff.delay("pod", "c")).isZero();
+
+        backoff.restarted("pod", endedAt(end), end);
+        backoff.observe(
+                "pod",
+                container
+                        .withNewResources()
+                        .addToLimits("memory", new Quantity("1Gi"))
+                        .endResources()
+                        .build());
+        assertThat(backoff.delay("pod", "c")).isZero();
     }
 
     @Test

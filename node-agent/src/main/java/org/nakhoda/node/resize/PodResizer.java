@@ -252,6 +252,9 @@ public final class PodResizer {
         if (!PodResourceSizes.amounts(inForce.ofPod()).equals(Requirements.NONE)) {
             status.setAllocatedResources(wanted.ofPod().getRequests());
             status.setResources(inForce.ofPod());
+        } else {
+            status.setAllocatedResources(PodResourceSizes.total(pod).getRequests());
+            status.setResources(PodResourceSizes.total(inForce.givenTo(pod)));
         }
         List<PodCondition> conditions = new ArrayList<>(status.getConditions());
         conditions.removeIf(one -> NodeOwnedConditions.PASSING.contains(one.getType()));

@@ -4,14 +4,18 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.nakhoda.api.pod.EffectivePodResources;
 import org.nakhoda.api.pod.Requirements;
 import org.nakhoda.api.quantity.ResourceList;
+import org.nakhoda.client.pod.PodResourceRequirements;
 import org.nakhoda.client.pod.ResourceQuantities;
 
 /** Requests and limits of a pod's containers, by name, and those of the pod itself, which may be empty. */
@@ -27,7 +31,10 @@ record PodResourceSizes(Map<String, ResourceRequirements> byContainer, ResourceR
         statuses(pod)
                 .filter(status -> status.getResources() != null)
                 .forEach(status -> sizes.replace(status.getName(), status.getResources()));
-        boolean reported = pod.getStatus() != null && pod.getStatus().getResources() != null;
+        // without pod-level resources, the status has the sum of the containers
+        boolean reported = !amounts(own(pod)).equals(Requirements.NONE)
+                && pod.getStatus() != null
+                && pod.getStatus().getResources() != null;
         return new PodResourceSizes(sizes, reported ? pod.getStatus().getResources() : own(pod));
     }
 
@@ -68,6 +75,21 @@ record PodResourceSizes(Map<String, ResourceRequirements> byContainer, ResourceR
     boolean areThoseOf(Pod pod) {
         return amounts(own(pod)).equals(amounts(ofPod))
                 && containers(pod).allMatch(one -> amounts(of(one)).equals(amounts(byContainer.get(one.getName()))));
+    }
+
+    /** What the containers and the overhead add up to. It has a limit only where every container has one. */
+    static ResourceRequirements total(Pod pod) {
+        EffectivePodResources sum = PodResourceRequirements.of(pod.getSpec());
+        return new ResourceRequirementsBuilder()
+                .withRequests(typed(sum.requests()))
+                .withLimits(typed(sum.limits().only(sum::bounded)))
+                .build();
+    }
+
+    private static Map<String, Quantity> typed(ResourceList amounts) {
+        Map<String, Quantity> typed = new TreeMap<>();
+        amounts.asMap().forEach((name, amount) -> typed.put(name, new Quantity(amount.toString())));
+        return typed;
     }
 
     /** The pod as if it had asked for these. */

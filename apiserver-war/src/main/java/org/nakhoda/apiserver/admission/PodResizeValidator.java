@@ -68,7 +68,7 @@ public final class PodResizeValidator implements AdmissionPlugin {
             }
         }
         if (!missing.isEmpty()) {
-            return "Node didn't have enough allocatable resources: " + String.join("; ", missing);
+            return "node didn't have enough allocatable resources: " + String.join("; ", missing);
         }
         String system = node.labels().getOrDefault(SYSTEM, "linux");
         return system.equals("linux")

@@ -118,7 +118,7 @@ class PodAdmissionTest {
                 .refused(
                         403,
                         "Forbidden",
-                        "Node didn't have enough allocatable resources: cpu, requested: 3000, allocatable: 2000");
+                        "node didn't have enough allocatable resources: cpu, requested: 3000, allocatable: 2000");
         admin.strategic(root + "pods/p/resize", "{spec: {containers: [{name: a, resources: {requests: {cpu: 2}}}]}}")
                 .expect(200);
     }

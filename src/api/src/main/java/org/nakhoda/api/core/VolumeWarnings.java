@@ -64,6 +64,10 @@ public final class VolumeWarnings {
             warnings.addAll(ofClaimSpec(
                     claim, at.child("ephemeral", "volumeClaimTemplate").child("spec")));
             for (ObjectNode source : JsonTreeAccessors.objects(volume.path("projected"), "sources")) {
+                if (source.isEmpty()) {
+                    warnings.add("volume \"" + JsonTreeAccessors.text(volume, "name")
+                            + "\" (Projected) has no sources provided");
+                }
                 String token = JsonTreeAccessors.text(source, "serviceAccountToken", "path");
                 if (!token.isEmpty()) {
                     tokens.add(token);

@@ -90,6 +90,14 @@ class PodStrategyTest {
         assertThat(pod.at("/status/qosClass").asString()).isEqualTo(qosClass);
     }
 
+    @Test
+    void an_empty_projected_source_gets_a_warning() {
+        ObjectNode pod = PODS.created(
+                pod("{'containers':[{'name':'a','image':'i'}],'volumes':[{'name':'v','projected':{'sources':[{}]}}]}"));
+
+        assertThat(PodWarnings.ofPod(pod)).containsExactly("volume \"v\" (Projected) has no sources provided");
+    }
+
     private static String clean(String text) {
         return text.strip();
     }

@@ -41,6 +41,15 @@ class CustomResourceValidationRulesTest {
         admin.post(CRDS, definition(spec)).expect(201);
     }
 
+    @Test
+    void a_nullable_field_with_an_enum_accepts_null_only_if_it_is_listed() {
+        declare(
+                "{type: object, properties: {a: {type: string, nullable: true, enum: [x]}, b: {type: string, nullable: true, enum: [x, null]}}}");
+
+        admin.post(boats(), boat("{a: null}")).refused(422, "Invalid", "spec.a");
+        admin.post(boats(), boat("{b: null}")).expect(201);
+    }
+
     /** Objects that were stored before stay as they are. */
     private void redeclare(String spec) {
         JsonNode stored = admin.get(CRDS + "/boats." + group).expect(200);

@@ -70,6 +70,8 @@ final class CustomResourceValidation {
             if (!JsonTreeAccessors.flag(schema, "nullable")
                     && !JsonTreeAccessors.text(schema, "type").isEmpty()) {
                 typeFault(path, value, JsonTreeAccessors.text(schema, "type"));
+            } else {
+                enumerated(schema, value, path);
             }
             return;
         }

@@ -3,9 +3,11 @@ package org.nakhoda.api.patch;
 import java.util.Map;
 import org.nakhoda.api.json.Json;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** JSON Merge Patch (RFC 7386): objects are merged, null removes a field, everything else replaces. */
+/** JSON Merge Patch (RFC 7386): objects are merged, null removes a field, everything else replaces. As in Kubernetes, and
+ * unlike in the RFC, objects within lists lose their null fields too. */
 public final class MergePatch implements Patch {
     public static final String MEDIA_TYPE = "application/merge-patch+json";
 
@@ -21,6 +23,11 @@ public final class MergePatch implements Patch {
     }
 
     private static JsonNode merge(JsonNode target, JsonNode patch) {
+        if (patch.isArray()) {
+            ArrayNode items = Json.array();
+            patch.forEach(item -> items.add(merge(null, item)));
+            return items;
+        }
         if (!(patch instanceof ObjectNode)) {
             return patch.deepCopy();
         }

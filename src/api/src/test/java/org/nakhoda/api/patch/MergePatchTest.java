@@ -28,6 +28,7 @@ class MergePatchTest {
                 "{'e':null} | {'a':1} | {'e':null,'a':1}",
                 "[1,2] | {'a':'b','c':null} | {'a':'b'}",
                 "{} | {'a':{'bb':{'ccc':null}}} | {'a':{'bb':{}}}",
+                "{'a':[]} | {'a':[1,[null],{'b':null}]} | {'a':[1,[null],{}]}",
                 "{'z':1,'a':{'y':1,'b':2}} | {'a':{'b':3},'n':0} | {'z':1,'a':{'y':1,'b':3},'n':0}"
             })
     void merges(String document, String patch, String expected) {

@@ -38,7 +38,10 @@ record Difference(ComparisonRequest question, String place, String what) {
             String there = theirs.facts().get(place);
             if (!Objects.equals(here, there)) {
                 String what = "here " + value(here) + ", there " + value(there);
-                differences.add(new Difference(question, POSITION.matcher(place).replaceAll("[]"), what));
+                String field = place.equals("warnings") && !ours.isAccepted()
+                        ? "warnings of a rejection"
+                        : POSITION.matcher(place).replaceAll("[]");
+                differences.add(new Difference(question, field, what));
             }
         }
         return differences;

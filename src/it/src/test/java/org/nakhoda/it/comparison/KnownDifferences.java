@@ -7,7 +7,8 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.regex.Pattern;
 import org.nakhoda.api.json.Yaml;
 import tools.jackson.databind.JsonNode;
@@ -15,7 +16,7 @@ import tools.jackson.databind.JsonNode;
 /** Why some answers are others on purpose, from {@code reasons.yaml}. */
 final class KnownDifferences {
     /** @param where found in what {@link #text} makes of a difference */
-    private record Reason(Pattern where, String why, AtomicInteger times) {}
+    private record Reason(Pattern where, String why, Queue<String> matches) {}
 
     private final List<Reason> reasons = new ArrayList<>();
 
@@ -32,7 +33,7 @@ final class KnownDifferences {
                     stated.reasons.add(new Reason(
                             Pattern.compile(where.stringValue()),
                             reason.path("why").stringValue(),
-                            new AtomicInteger()));
+                            new ConcurrentLinkedQueue<>()));
                 }
             }
             return stated;
@@ -46,7 +47,7 @@ final class KnownDifferences {
         String text = text(difference);
         for (Reason reason : reasons) {
             if (reason.where().matcher(text).find()) {
-                reason.times().incrementAndGet();
+                reason.matches().add(text);
                 return true;
             }
         }
@@ -60,9 +61,12 @@ final class KnownDifferences {
     void print(PrintStream out) {
         String last = "";
         for (Reason reason : reasons) {
-            if (reason.times().get() > 0) {
-                out.printf("%5d × %s%n", reason.times().get(), reason.why().equals(last) ? "〃" : reason.why());
+            if (!reason.matches().isEmpty()) {
+                out.printf("%5d × %s%n", reason.matches().size(), reason.why().equals(last) ? "〃" : reason.why());
                 last = reason.why();
+                if (Boolean.getBoolean("nakhoda.explained")) {
+                    reason.matches().forEach(match -> out.println("          " + match));
+                }
             }
         }
     }

@@ -1,40 +1,39 @@
-# Why some answers are others than Kubernetes'. "where" are regular expressions, found in a difference as this program writes it:
+# Why some responses differ from Kubernetes'. "where" has regular expressions, which are searched for in a difference of this form:
 #   KIND | TOPIC | PLACE | VARIANT || FIELD here …, there …
-- why: A definition is accepted while it is written, not by a controller a moment later, and its status is told at once.
+- why: A CRD is accepted during the write, not by a controller afterwards, so the response already has its status.
   where:
   - '^CustomResourceDefinition .*\|\| (items\[ships.e.com\]\.|rows.*|fault in )?(status\.|(object\.)?metadata\.managedFields\[kube-apiserver\])'
-- why: Faults are named by the fields as they were sent; Kubernetes names some by its internal forms.
+- why: Errors name the fields as they were sent. Kubernetes uses the names of its internal types for some.
   where:
   - '^CustomResourceDefinition .*\|\| fault in spec\.(version |versions\[|subresources|validation|additionalPrinterColumns|selectableFields)'
   - '^Event\(events.* \|\| (group|fault in (involvedObject|regarding|message|note|series))'
   - '\|\| fault in metadata\.ownerReferences(\[\])?\.'
   - '^Service .*\|\| fault in spec\.[lL]oadBalancerSourceRanges'
-  - '^Pod .*\|\| fault in spec\.overhead'
   - '^RuntimeClass .*\|\| fault in overhead\.'
   - '^Event\(events.* \|\| fault in reportingController'
   - '^CSIDriver .*\|\| fault in spec\.attach'
   - '^PodCertificateRequest .*\|\| fault in status\.conditions\.?\[\]\.type'
   - 'Policy(Binding)? .*\|\| fault in spec\.match(Constraints|Resources)\.resourceRules\.operations'
 - why: >-
-    What the API server writes into a status here, another program of Kubernetes does, which does not run beside the one that is
-    compared.
+    The API server writes this status or finalizer. In Kubernetes a controller does, and the reference server runs without
+    controllers.
   where:
   - '^(ValidatingAdmissionPolicy|ServiceCIDR|FlowSchema) .*\|\| (items\[x\]\.|rows.*object\.)?(status|metadata\.(finalizers|managedFields\[(kube-apiserver|api-priority)))'
   - '^ServiceCIDR \| delete '
-- why: The administrators of both servers have other names, and the servers other addresses.
+- why: The two servers have different administrators, addresses and token audiences.
   where:
   - '^CertificateSigningRequest .*\|\| (items\[x\]\.)?spec\.(uid|username|groups)'
   - 'serverAddress here'
   - '^ServiceAccount \| token .*spec\.audiences'
-- why: What can't be carried out is the client's fault (4xx), and no failure of the server (500).
+- why: Kubernetes fails with 500. Here the request succeeds, or is a client error (4xx).
   where:
   - '\|\| code here 4\d\d, there 5\d\d'
   - 'here accepted, there refused with 5\d\d'
-- why: A value that can't be read is told before conflicts are looked for.
+- why: An invalid value is reported before conflicts are.
   where:
   - '^Deployment \| apply \| spec\.template\.spec\.containers \| another by another #0 \|\| (reason|fault)'
   - '\| apply \| .* another by another.*\|\| (code here 400, there 409|reason here BadRequest, there Conflict|fault in \..* there FieldManagerConflict)'
-- why: An empty value that is the same as none has no manager, so that it is no conflict.
+- why: An empty value that equals an absent one has no manager, causes no conflict, and is no change.
   where:
   - 'managedFields.*f:(rules|endpoints|ports|drivers|limits|requests) here nothing, there \{\}'
   - '\| apply .*managedFields\[(first|second)\].*f:(spec|group) here \{\}, there nothing'
@@ -43,111 +42,116 @@
   - '^HorizontalPodAutoscaler.* must specify at least one Policy'
   - '^(ResourceSlice|PodDisruptionBudget) .*(\| null #0|selector\.matchLabels\.a \| null) \|\| spec'
   - '^RuntimeClass \| apply .*\|\| overhead here nothing'
-  - '^Ingress \| apply \| spec\.defaultBackend\.service'
-  - '^(Deployment|PriorityClass) .*(\.spec\.paused|\.globalDefault|f:paused|/spec/paused|f:globalDefault)'
+  - '^Ingress \| apply \| spec\.defaultBackend\.service \| another \|\|  here accepted'
+  - '^(Deployment|PriorityClass) .*\|\| .*(\.spec\.paused|\.globalDefault|f:paused|f:globalDefault)'
   - 'managedFields\[second\]\.time here nothing'
-  - '^NetworkPolicy .*(egress|metadata.generation|managedFields\[fabric8)'
-  - '^Deployment .*metadata\.generation'
-- why: Warnings come with what is accepted, and not with a refusal.
+  - '^NetworkPolicy .*\|\| metadata\.(generation here 1, there 2|managedFields\[(fabric8|\w+\]\.fieldsV1\.f:spec\.f:egress))'
+- why: A rejection has no warnings.
   where:
-  - '\|\| warnings here nothing, there \d'
-- why: A trial shows no revision, because nothing was stored.
+  - '\|\| warnings of a rejection here nothing, there \d'
+- why: A dry run has no resourceVersion, because nothing was stored.
   where:
   - 'resourceVersion":"5"} \|\| metadata.resourceVersion here nothing'
-- why: Reviews are answered and not stored, so that nobody manages their fields.
+- why: Reviews are not stored, so they have no managedFields.
   where:
   - 'Review \| create .*\|\| (metadata|kind)'
   - '^ServiceAccount \| token .*\|\| metadata'
-- why: Quantities have one notation however they were sent.
+- why: Quantities are always stored in canonical form.
   where:
-  - '\| (01|\+1|9e99)( #\d)* \|\| '
-- why: Privileged containers are allowed, as installers of Kubernetes allow them.
+  - '\| (01|\+1|9e99)( #\d)* \|\| \S+ here [\d.e]+, there (01|\+1|9e99)$'
+- why: Kubernetes' ratio of limits overflows for a quantity this large.
   where:
-  - 'securityContext\.privileged'
-- why: A limit range needs a name, as everything else does.
+  - '^LimitRange \| create \| [^|]* \| 9e99 #0 \|\| .*maxLimitRequestRatio'
+- why: An index has only digits. Go also accepts a plus sign.
   where:
-  - '^LimitRange \| create \| metadata(\.name)? '
-- why: The specification of a signing request has managers as any other has, though nobody can change it.
+  - '^Job \| create \| spec\.successPolicy\.rules\.succeededIndexes \| \+1 #0 \|\|  here refused'
+- why: Privileged containers are allowed, as with kubeadm. The reference server runs without --allow-privileged.
+  where:
+  - '\|\| fault in \S+\.securityContext\.privileged here nothing, there FieldValueForbidden$'
+- why: A LimitRange needs a name. Kubernetes generates one.
+  where:
+  - '^LimitRange \| create \| metadata(\.name)? .*here refused with 422, there accepted: .*metadata\.name: Required'
+- why: A CertificateSigningRequest's spec has managers, although it is immutable.
   where:
   - '^CertificateSigningRequest .*(managedFields|conflict with "first")'
-- why: What a request to a subresource leaves out, or cannot write, is not taken from its managers.
+- why: A write to a subresource does not change the managers of fields that it omits or cannot write.
   where:
   - '^(Namespace|ValidatingAdmissionPolicy|ServiceCIDR) .*managedFields'
   - '^(Pod|PersistentVolume|ServiceAccount) \| (ephemeralcontainers|resize|status) .*managedFields'
-- why: The source of a claim's volume has two names and one manager.
+- why: A claim's dataSource and dataSourceRef have the same manager.
   where:
   - '^PersistentVolumeClaim .*f:dataSource'
-- why: An element of a list without the key that it needs has managers, too.
+- why: An object keeps its managedFields although a list element lacks its key.
   where:
   - '^ServiceAccount .*secrets.*managedFields'
-- why: Whoever applies or replaces a daemon set does not become the manager of an annotation that only the server writes.
+- why: A client does not become the manager of a DaemonSet's template generation annotation, which the server writes.
   where:
   - '^DaemonSet .*managedFields\[fabric8'
-- why: The generation is the server's.
+- why: A client cannot set metadata.generation.
   where:
-  - '"generation":5'
-- why: A scale tells its replicas though they are 0.
+  - '"generation":5\} \|\| metadata\.generation here nothing, there 5$'
+- why: A Scale has spec.replicas even if it is 0.
   where:
-  - '\| scale \| .*\|\| spec'
-- why: Some tables tell more.
+  - '\| scale \| .*\|\| spec( here nothing, there \{\}|\.replicas here 0, there nothing)$'
+- why: Some tables have more columns.
   where:
   - '^(ServiceAccount|IPAddress|CSIStorageCapacity) .*\|\| (columnDefinitions|rows)'
   - '^DaemonSet .*deprecated\.daemonset\.template\.generation here 1, there nothing'
-- why: Addresses, uids and names that a table shows are new each time.
+- why: These table cells have generated addresses, UIDs or user names.
   where:
   - '^(Service|Job|CertificateSigningRequest) \| (read|list) .*rows\[\]\.cells'
-- why: More can be selected.
+- why: More field selectors are supported.
   where:
   - 'is not a known field selector'
   - '^PodCertificateRequest .*field label not supported: metadata\.namespace'
-- why: Expressions, and what depends on other objects, are looked at when everything else is sound.
+- why: CEL expressions and references to other objects are checked only if the rest is valid.
   where:
   - '^ResourceClaim .*adminAccess here nothing'
   - 'Policy .*\|\| fault in spec\.(validations|auditAnnotations|matchConditions)\[\]\.(e|valueE)xpression here nothing'
-- why: The service of a webhook is called by its own names; Kubernetes confuses its name with its namespace.
+- why: Kubernetes swaps the name and the namespace in errors about a webhook's Service.
   where:
   - 'WebhookConfiguration .*\|\| fault in webhooks\[\]\.clientConfig\.service\.name'
-- why: A refusal names the object that it is about.
+- why: An error's details name the object.
   where:
   - '\|\| (name|group|kind) here \S+, there nothing$'
-- why: Names are made of sound beginnings only, whether or not one is given as well.
+- why: generateName is validated even if name is set.
   where:
   - '"generateName":"G_"\} \|\| +here refused'
-- why: No version in which objects are stored can be forgotten.
+- why: status.storedVersions cannot be set to null.
   where:
   - '^CustomResourceDefinition \| status .*status\.storedVersions'
-- why: Below the items of a list, a definition's schema is kept as it was sent, and judged with the rest of it.
+- why: Parts of a CRD's schema are stored as they were sent, and validated with the rest.
   where:
   - '^CustomResourceDefinition .*(l\.items|n\.minimum|versions\.subresources\.status)'
-- why: Definitions and namespaces are deleted as everything else is, with a generation, a grace period and what becomes of dependents.
+- why: CRDs and namespaces are deleted like other objects, with a generation, a grace period and a propagation policy.
   where:
   - '^(CustomResourceDefinition|Namespace) \| delete .*(deletionGracePeriodSeconds|generation|finalizers|kind here)'
-- why: Fields that no program fills in any more, or not yet, are kept.
+- why: A Node's obsolete status.config is kept.
   where:
   - '^Node \| status \| status\.config '
-- why: What is wrong with the families of a service's addresses is told in another order.
+- why: Errors in a Service's IP families are reported in another order.
   where:
   - '^Service .*\|\| fault in spec\.ipFamil'
-- why: An update that changes what may not change is refused; which further faults are named differs.
+- why: Both reject a change of an immutable field, but list different further errors.
   where:
   - '^Pod \| resize .*\|\| (fault in|reason|name|kind|group)'
   - '^PersistentVolume .*\|\| fault in nodeAffinity'
   - '^(Job|ResourceClaim|Pod|IngressClass|VolumeAttributesClass|PersistentVolumeClaim) \| (update|apply|JSON patch|merge patch|strategic patch) .*\|\| fault in'
-- why: Bytes are text in base64, and no list of numbers.
+- why: Bytes must be a base64 string. Go also accepts a list of numbers.
   where:
   - 'expected base64-encoded bytes, found a list'
   - '^CertificateSigningRequest \| create \| spec\.request \| a list'
   - '^PodCertificateRequest \| create \| spec\.stubPKCS10Request \| a list'
-- why: Nakhoda has resources, roles and flows of its own beside Kubernetes'.
+- why: Nakhoda has additional resources, roles and FlowSchemas.
   where:
   - '^\(start\) .*(nakhoda|\.version here v1, there nothing)'
-- why: The rules of roles that gather others are there at once; Kubernetes' controller writes them a moment later.
+- why: Aggregated ClusterRoles have their rules at once. In Kubernetes a controller writes them.
   where:
   - '^\(start\) .*/clusterroles .*items\[(admin|edit|view)\]\.rules'
 - why: The API server is the manager of its own defaults.
   where:
   - '^\(start\) .*managedFields'
-- why: The hash is that of the version in which this server stores.
+- why: storageVersionHash is that of the version that this server stores.
   where:
   - '^\(start\) .*storageVersionHash'
 - why: OpenAPI v3 describes resources, and has no documents for discovery alone.
@@ -156,16 +160,16 @@
 - why: Parameters of features that are off by default are not described.
   where:
   - '^\(start\) .*parameters\.(shardSelector|ignoreStoreReadErrorWithClusterBreakingPotential)'
-- why: Only the kinds are told in which options and events of watches are used; a union is told by its rules.
+- why: OpenAPI lists DeleteOptions and WatchEvent for fewer groups, and has no x-kubernetes-unions.
   where:
   - '^\(start\) .*(DeleteOptions|WatchEvent)\.x-kubernetes-group-version-kind'
   - '^\(start\) .*x-kubernetes-unions'
-- why: Small things of the OpenAPI document that no client asks for.
+- why: Minor details of the OpenAPI document differ.
   where:
   - '^\(start\) .*parameters\.(pretty|path) '
   - '^\(start\) .*(CustomResourceSubresources|version\.Info|caBundle|granular)'
   - '^\(start\) .*paths\./api/v1/namespaces/\{name\}\.delete\.responses'
-- why: An autoscaler's use of processors, as the older version tells it, is not told again in an annotation.
+- why: In autoscaling/v1, the current CPU utilization is not repeated in an annotation.
   where:
   - '^HorizontalPodAutoscaler\(autoscaling/v1\) \| status .*current-metrics'
 - why: Nakhoda also serves the resource metrics API, which Kubernetes leaves to metrics-server, and the subresource pods/scheduling.
@@ -218,16 +222,20 @@
 - why: A certificate request with two common names is invalid here.
   where:
   - '^\(guard\) \| access \| request a certificate with two common names \|.* here 422,'
-- why: A value of the wrong type is rejected by both. Kubernetes gives another reason for it, or reports a duplicate less often.
+- why: A value of the wrong type is rejected by both. Kubernetes lists other errors for it.
   where:
   - '^\(random\) .*\|\| fault in \S+ here FieldValueTypeInvalid, there FieldValue(Invalid|NotSupported)$'
   - '^\(random\) .*\|\| fault in \S+ here FieldValueDuplicate, there nothing$'
-- why: Kubernetes truncates a fractional multipleOf when it validates a default that is an integer, and rejects the definition.
+  - '^\(random\) .*\|\| fault in (<nil>|\S+\[\]) here (nothing|FieldValueDuplicate), there FieldValueInvalid$'
+  - '^\(random\) .*"format":"duration".*\[null\].*\|\| fault in \S+ here FieldValueTypeInvalid, there nothing$'
+- why: Kubernetes truncates a fractional multipleOf when it validates an integer, and rejects it. It also loses precision at 1e20.
   where:
   - '^\(random\) \| define .* there refused with 422: .*factor MultipleOf declared for .* must be positive'
-- why: An empty list, and an empty field named metadata, have other entries in managedFields. The stored values are the same.
+  - '^\(random\) .*"multipleOf":0\.5.*\|\| ( here accepted, .*(factor MultipleOf declared|1e\+20.*multiple of)|fault in \S+ here nothing, there FieldValueInvalid$)'
+- why: An empty list, an emptied spec and an empty field named metadata have other entries in managedFields. The stored values are the same.
   where:
   - '^\(random\) .*\|\| metadata\.managedFields\S*\.f:metadata(\.\.)? here nothing, there \{\}$'
+  - '^\(random\) \| merge patch .*null\} \|\| metadata\.managedFields\S*\.f:spec(\.\.)? '
   - '^\(random\) \| apply .* to .*\[\][^|]*\|\| metadata\.managedFields\[second\]'
 - why: >-
     Known gap: server-side apply treats null in a custom resource as if the field were left out, unless it is nullable. Kubernetes

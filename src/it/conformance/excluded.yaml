@@ -36,6 +36,8 @@
   tests: ['\[Driver: csi-hostpath\]', 'CSI Mock', 'Volume metrics (PVC|Ephemeral) ', 'MutableCSINodeAllocatableCount']
 - why: Needs CoreDNS, as the cluster's DNS server or in a test image
   tests: ['DNS configMap nameserver', 'DNS should support configurable pod resolv\.conf']
+- why: Needs the image of CockroachDB
+  tests: ['should creating a working CockroachDB cluster']
 - why: Needs a lowered oom_score_adj or a dummy link, which the test machine does not allow
   tests: ['Resize .*[gG]uaranteed qos', 'PrivilegedPod .*should enable privileged commands']
 - why: Expects the names of Kubernetes' own programs and start-up hooks in a response

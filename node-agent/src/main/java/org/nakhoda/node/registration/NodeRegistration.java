@@ -211,11 +211,11 @@ public final class NodeRegistration implements AutoCloseable {
     /** @return whether there is nothing to wait for: the node is ready, or was taken out of the cluster */
     boolean update() {
         Instant now = clock.instant();
-        if (written != null && isGivenUp()) {
+        Node node = client.nodes().withName(name).get();
+        if (node != null && isGivenUp(node)) {
             written = null;
         }
         if (written == null) {
-            Node node = client.nodes().withName(name).get();
             if (node == null && !lasting) {
                 if (saidReady) {
                     LOG.warn(
@@ -240,6 +240,9 @@ public final class NodeRegistration implements AutoCloseable {
             written = status;
             writtenAt = now;
         }
+        if (node != null && node.getStatus() != null) {
+            makeAllocatable(AdvertisedResources.allocatablePatch(node.getStatus(), status));
+        }
         if (ready && !saidReady) {
             LOG.info("Node {} is ready", name);
             announce("NodeReady");
@@ -248,14 +251,24 @@ public final class NodeRegistration implements AutoCloseable {
         return ready;
     }
 
+    private void makeAllocatable(ObjectNode amounts) {
+        if (!amounts.isEmpty()) {
+            ObjectNode patch = Json.object();
+            patch.putObject("status").set("allocatable", amounts);
+            client.nodes()
+                    .withName(name)
+                    .subresource("status")
+                    .patch(PatchContext.of(PatchType.JSON_MERGE), patch.toString());
+        }
+    }
+
     private void announce(String reason) {
         events.normal(known, reason, "Node " + name + " status is now: " + reason);
     }
 
     /** The masters overwrite the conditions of a node that they have not heard of for a while, and it has to contradict them. */
-    private boolean isGivenUp() {
-        Node node = client.nodes().withName(name).get();
-        return node != null && node.getStatus() != null && NodeObjectBuilder.isUnknown(node.getStatus());
+    private static boolean isGivenUp(Node node) {
+        return node.getStatus() != null && NodeObjectBuilder.isUnknown(node.getStatus());
     }
 
     private void write(NodeStatus status) {

@@ -31,7 +31,12 @@ final class PodAdmissionSteps {
 
     /** @return when the pod's next turn is due, if this one cannot go on */
     Optional<Duration> pass(PodWorkerState state, Pod pod, PodRuntimeState runtime) {
+        boolean moreRoomSoon = !state.predecessors.isDone() && !state.ending.isDone();
         Optional<Failure> refusal = state.admitted ? Optional.empty() : admit(state, pod, runtime);
+        if (refusal.isPresent() && moreRoomSoon) {
+            // the scheduler no longer counts a pod that was deleted by force
+            return Optional.of(LOOK_AGAIN);
+        }
         if (state.unequipped && !state.ending.isDone()) {
             if (!state.room.isDone()) {
                 state.admitted = true;

@@ -39,6 +39,9 @@ final class PodWorkerState {
     /** Completes when the pods that are ended for this one have given back what they had. */
     CompletableFuture<Void> room = CompletableFuture.completedFuture(null);
 
+    /** Completes when the pods that were deleted by force before this one arrived have given back what they had. */
+    volatile CompletableFuture<Void> predecessors = CompletableFuture.completedFuture(null);
+
     /** It is taken, and has not yet been allotted its equipment. */
     boolean unequipped;
 

@@ -72,10 +72,23 @@ public final class PodWorkers implements EvictionManager.Pods, GracefulNodeShutd
     /** The pod is to be on this node, as it is here. */
     public void update(Pod pod) {
         String uid = pod.getMetadata().getUid();
-        PodWorkerState state =
-                pods.computeIfAbsent(uid, u -> new PodWorkerState(pod, new PodResizer(services.resizes())));
+        PodWorkerState state = pods.computeIfAbsent(uid, absent -> newState(pod));
         state.update(pod);
         runner.add(uid);
+    }
+
+    private PodWorkerState newState(Pod pod) {
+        PodWorkerState state = new PodWorkerState(pod, new PodResizer(services.resizes()));
+        state.predecessors = CompletableFuture.allOf(pods.values().stream()
+                .filter(other -> other.forced && !other.tornDown)
+                .map(other -> other.cleared)
+                .toArray(CompletableFuture<?>[]::new));
+        if (!state.predecessors.isDone()) {
+            var unused = state.predecessors
+                    .completeOnTimeout(null, LONGEST_CLEARING.toSeconds(), TimeUnit.SECONDS)
+                    .thenRun(() -> wake(state.identity.uid()));
+        }
+        return state;
     }
 
     /** The pod is not to be on this node any more. */

@@ -46,6 +46,27 @@ class NodeIT {
     }
 
     @Test
+    void a_pod_takes_the_place_of_one_that_is_deleted_by_force() {
+        String pod = """
+                apiVersion: v1
+                kind: Pod
+                metadata: {name: %s, namespace: %s}
+                spec:
+                  terminationGracePeriodSeconds: 1
+                  containers: [{name: main, image: %s, command: [sleep, "1000"], resources: {limits: {example.com/seat: 1}}}]
+                """;
+        kubectl.ok(
+                "patch node node-a --subresource status -p %s", "{\"status\":{\"capacity\":{\"example.com/seat\":1}}}");
+        kubectl.apply(pod.formatted("leaving", namespace, Manifests.IMAGE));
+        ready("leaving");
+        kubectl.apply(pod.formatted("arriving", namespace, Manifests.IMAGE));
+
+        kubectl.ok("-n %s delete pod leaving --force --grace-period=0", namespace);
+
+        ready("arriving");
+    }
+
+    @Test
     void config_maps_secrets_and_scratch_space_are_mounted_and_config_maps_follow_changes() {
         kubectl.ok("-n %s create configmap settings --from-literal=colour=blue", namespace);
         kubectl.ok("-n %s create secret generic login --from-literal=password=swordfish", namespace);

@@ -47,6 +47,8 @@ public final class RunConformance {
                 Containerd2.programs() + ":" + System.getenv("PATH"),
                 "NAKHODA_REGISTRY_CA_FILE",
                 beside.resolve("ca.crt").toString(),
+                "NAKHODA_CONTAINERD_CONFIG_DIR",
+                runtimeHandler(beside).toString(),
                 "NAKHODA_SYSTEM_LOGS",
                 "true",
                 "NAKHODA_EVICTION_HARD",
@@ -75,6 +77,17 @@ public final class RunConformance {
         }
         DirectoryTreeOperations.delete(beside);
         System.exit(exit);
+    }
+
+    /** Some tests expect every node to have the runtime handler {@code test-handler}. */
+    private static Path runtimeHandler(Path folder) throws IOException {
+        Path directory = Files.createDirectories(folder.resolve("containerd"));
+        Files.writeString(directory.resolve("test-handler.toml"), """
+                version = 2
+                [plugins."io.containerd.grpc.v1.cri".containerd.runtimes.test-handler]
+                  runtime_type = "io.containerd.runc.v2"
+                """);
+        return directory;
     }
 
     /** The suite's list of registries: ours, but for those from which a pull is meant to fail. */

@@ -3,7 +3,6 @@ package org.nakhoda.dist.certificate;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -13,7 +12,7 @@ import java.util.TreeMap;
 import org.nakhoda.api.revocation.CertificateId;
 import org.nakhoda.api.revocation.IssuedCertificate;
 import org.nakhoda.api.revocation.Revocation;
-import org.nakhoda.api.text.ControlCharacterSanitizer;
+import org.nakhoda.dist.output.TextTable;
 
 /** The text of {@code nakhoda certificate list}. */
 final class CertificateTable implements Revocation.Lookup {
@@ -48,7 +47,7 @@ final class CertificateTable implements Revocation.Lookup {
                         status(entry, now),
                         source(entry))));
         if (revocations.isEmpty()) {
-            return aligned(rows);
+            return TextTable.of(rows);
         }
         List<List<String>> revoked = new ArrayList<>();
         revoked.add(List.of("REVOKED", "AT", "REASON"));
@@ -57,7 +56,7 @@ final class CertificateTable implements Revocation.Lookup {
                     revocation.user().isEmpty() ? "serial " + revocation.serialNumber() : "user " + revocation.user();
             revoked.add(List.of(what, time(revocation.revokedAt()), revocation.reason()));
         }
-        return aligned(rows) + "\n" + aligned(revoked);
+        return TextTable.of(rows) + "\n" + TextTable.of(revoked);
     }
 
     private String status(IssuedCertificate entry, Instant now) {
@@ -77,23 +76,5 @@ final class CertificateTable implements Revocation.Lookup {
 
     private static String time(Instant time) {
         return time.truncatedTo(ChronoUnit.SECONDS).toString();
-    }
-
-    private static String aligned(List<List<String>> cells) {
-        List<List<String>> rows = cells.stream()
-                .map(row -> row.stream().map(ControlCharacterSanitizer::line).toList())
-                .toList();
-        int[] widths = new int[rows.get(0).size()];
-        rows.forEach(
-                row -> Arrays.setAll(widths, i -> Math.max(widths[i], row.get(i).length())));
-        StringBuilder text = new StringBuilder();
-        for (List<String> row : rows) {
-            StringBuilder line = new StringBuilder();
-            for (int i = 0; i < widths.length; i++) {
-                line.append(row.get(i)).append(" ".repeat(widths[i] - row.get(i).length() + 2));
-            }
-            text.append(line.toString().stripTrailing()).append('\n');
-        }
-        return text.toString();
     }
 }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
+import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x500.X500NameBuilder;
 import org.bouncycastle.asn1.x500.style.BCStyle;
 import org.bouncycastle.asn1.x509.Extension;
@@ -29,7 +30,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A new key, and the CertificateSigningRequest by which a node asks the cluster to certify it. The key stays here; only the
+ * A new key, and the CertificateSigningRequest by which a node or a user asks the cluster to certify it. The key stays here; only the
  * request is sent.
  */
 public final class CertificateRequestWithKey {
@@ -52,24 +53,38 @@ public final class CertificateRequestWithKey {
      */
     public static CertificateRequestWithKey of(NodeCertificateType wanted, String node, List<String> names)
             throws GeneralSecurityException {
+        X500Name subject = new X500NameBuilder(BCStyle.INSTANCE)
+                .addRDN(BCStyle.O, "system:nodes")
+                .addRDN(BCStyle.CN, "system:node:" + node)
+                .build();
+        return of(wanted.signer(), wanted.purpose(), subject, names);
+    }
+
+    /** For a client certificate without groups. Nothing approves it automatically. */
+    public static CertificateRequestWithKey ofUser(String user, Duration lifetime) throws GeneralSecurityException {
+        X500Name subject =
+                new X500NameBuilder(BCStyle.INSTANCE).addRDN(BCStyle.CN, user).build();
+        CertificateRequestWithKey made = of("kubernetes.io/kube-apiserver-client", "client auth", subject, List.of());
+        made.request.withObjectProperty("spec").put("expirationSeconds", lifetime.toSeconds());
+        return made;
+    }
+
+    private static CertificateRequestWithKey of(String signer, String usage, X500Name subject, List<String> names)
+            throws GeneralSecurityException {
         KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
         generator.initialize(new ECGenParameterSpec("secp256r1"));
         KeyPair keys = generator.generateKeyPair();
         ObjectNode request =
                 Json.object().put("apiVersion", "certificates.k8s.io/v1").put("kind", "CertificateSigningRequest");
         request.putObject("metadata").put("generateName", "csr-");
-        ObjectNode spec = request.putObject("spec").put("signerName", wanted.signer());
-        spec.putArray("usages").add("digital signature").add(wanted.purpose());
-        String pem = pem(keys, node, names);
+        ObjectNode spec = request.putObject("spec").put("signerName", signer);
+        spec.putArray("usages").add("digital signature").add(usage);
+        String pem = pem(keys, subject, names);
         spec.put("request", Base64.getEncoder().encodeToString(pem.getBytes(StandardCharsets.US_ASCII)));
         return new CertificateRequestWithKey(keys, request);
     }
 
-    private static String pem(KeyPair keys, String node, List<String> names) throws GeneralSecurityException {
-        var subject = new X500NameBuilder(BCStyle.INSTANCE)
-                .addRDN(BCStyle.O, "system:nodes")
-                .addRDN(BCStyle.CN, "system:node:" + node)
-                .build();
+    private static String pem(KeyPair keys, X500Name subject, List<String> names) throws GeneralSecurityException {
         var builder = new JcaPKCS10CertificationRequestBuilder(subject, keys.getPublic());
         try {
             if (!names.isEmpty()) {

@@ -17,6 +17,13 @@ public final class Kubeconfig {
         return render(server, "kubernetes-admin", authorityPem, certificatePem, keyPem);
     }
 
+    /** @param user and {@code namespace}: without quotes or backslashes */
+    public static String renderForUser(
+            String server, String user, String namespace, String authorityPem, String certificatePem, String keyPem) {
+        return render(server, '"' + user + '"', authorityPem, certificatePem, keyPem)
+                .replace("\ncurrent-context:", "\n    namespace: \"" + namespace + "\"\ncurrent-context:");
+    }
+
     /** @param identity the base name of its files in {@code pki} */
     public static String renderFor(String identity, Path pki, String server) throws IOException {
         return render(

@@ -11,6 +11,7 @@ import org.nakhoda.api.pod.EffectivePodResources;
 import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.api.quantity.ResourceList;
 import org.nakhoda.api.status.ApiException;
+import org.nakhoda.api.status.StatusCause;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.StoredObject;
 import tools.jackson.databind.JsonNode;
@@ -47,13 +48,15 @@ public final class PodResizeValidator implements AdmissionPlugin {
         }
         StoredObject node = store.get(new ResourceKey(NODES, "", name))
                 .orElseThrow(() -> ApiException.forbidden(PODS, request.name(), "node \"" + name + "\" not found"));
-        String refusal = refusal(request.object(), node);
-        if (refusal != null) {
-            throw ApiException.forbidden(PODS, request.name(), refusal);
-        }
+        check(request.name(), request.object(), node);
     }
 
-    private static String refusal(JsonNode pod, StoredObject node) {
+    /** @param cause by which clients tell the reasons apart */
+    private static ApiException forbidden(String pod, String cause, String message) {
+        return ApiException.forbidden(PODS, pod, message).because(new StatusCause(cause, "", ""));
+    }
+
+    private static void check(String name, JsonNode pod, StoredObject node) {
         ResourceList requests = EffectivePodResources.of(pod).requests();
         ResourceList allocatable =
                 ResourceList.of(Json.parse(node.json()).path("status").path("allocatable"));
@@ -68,13 +71,19 @@ public final class PodResizeValidator implements AdmissionPlugin {
             }
         }
         if (!missing.isEmpty()) {
-            return "node didn't have enough allocatable resources: " + String.join("; ", missing);
+            throw forbidden(
+                    name,
+                    "NodeCapacity",
+                    "node didn't have enough allocatable resources: " + String.join("; ", missing));
         }
         String system = node.labels().getOrDefault(SYSTEM, "linux");
-        return system.equals("linux")
-                ? null
-                : "pod resize is only supported on linux nodes, node \""
-                        + node.key().name() + "\" is \"" + system + "\"";
+        if (!system.equals("linux")) {
+            throw forbidden(
+                    name,
+                    "UnsupportedPlatform",
+                    "pod resize is only supported on linux nodes, node \""
+                            + node.key().name() + "\" is \"" + system + "\"");
+        }
     }
 
     private static long shown(Quantity amount, boolean cpu) {

@@ -119,6 +119,13 @@ class PodAdmissionTest {
                         403,
                         "Forbidden",
                         "node didn't have enough allocatable resources: cpu, requested: 3000, allocatable: 2000");
+        assertThat(admin.strategic(
+                                root + "pods/p/resize",
+                                "{spec: {containers: [{name: a, resources: {requests: {cpu: 3}}}]}}")
+                        .expect(403)
+                        .at("/details/causes/0/reason")
+                        .asString())
+                .isEqualTo("NodeCapacity");
         admin.strategic(root + "pods/p/resize", "{spec: {containers: [{name: a, resources: {requests: {cpu: 2}}}]}}")
                 .expect(200);
     }

@@ -65,6 +65,9 @@
 - why: An index has only digits. Go also accepts a plus sign.
   where:
   - '^Job \| create \| spec\.successPolicy\.rules\.succeededIndexes \| \+1 #0 \|\|  here refused'
+- why: Kubernetes validates the volumes of a StatefulSet's claim templates in random order, so their indexes vary between requests.
+  where:
+  - '^StatefulSet \| [^|]* \| spec\.volumeClaimTemplates .*\|\| fault in spec\.template\.spec\.volumes\[\]\.\S+ here (nothing, there FieldValueRequired|FieldValueRequired, there nothing)$'
 - why: Privileged containers are allowed, as with kubeadm. The reference server runs without --allow-privileged.
   where:
   - '\|\| fault in \S+\.securityContext\.privileged here nothing, there FieldValueForbidden$'

@@ -36,6 +36,10 @@
   tests: ['\[Driver: csi-hostpath\]', 'CSI Mock', 'Volume metrics (PVC|Ephemeral) ', 'MutableCSINodeAllocatableCount']
 - why: Needs CoreDNS, as the cluster's DNS server or in a test image
   tests: ['DNS configMap nameserver', 'DNS should support configurable pod resolv\.conf']
+- why: Needs the image of Kubernetes' sample device plugin, which run-conformance does not build
+  tests:
+  - 'must prefer device plugin over DRA|on dra nodes and device plugin nodes|after device plugin uninstall'
+  - 'supports extended resources together with ResourceClaim'
 - why: Needs the image of CockroachDB
   tests: ['should creating a working CockroachDB cluster']
 - why: Needs a lowered oom_score_adj or a dummy link, which the test machine does not allow

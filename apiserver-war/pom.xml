@@ -42,7 +42,6 @@
     <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-registry-prometheus</artifactId>
-      
     </dependency>
     <dependency>
       <groupId>dev.cel</groupId>

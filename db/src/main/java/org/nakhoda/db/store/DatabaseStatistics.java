@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * What the database reports about itself. Its WAL fsync figures lag by seconds, and restart after its crashes.
+ * What the database reports about itself. Its WAL fsync counters lag by seconds, and reset if it crashes.
  *
  * @param count how many fsyncs
  * @param took all of them together; empty if the database does not measure that

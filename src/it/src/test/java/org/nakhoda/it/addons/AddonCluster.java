@@ -14,7 +14,7 @@ import org.nakhoda.it.cluster.TestRegistry;
 
 /** A cluster without a route out, and beside it a registry that mirrors all others. */
 final class AddonCluster implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private final Path folder;
     private final TestCluster cluster;
@@ -73,7 +73,7 @@ final class AddonCluster implements AutoCloseable {
     /** Runs a script on the node, with the administrator's kubeconfig. */
     String run(String script, Object... values) {
         return cluster.onNode()
-                .run(PATIENCE.multipliedBy(2), "", List.of("sh", "-ec", script.formatted(values)))
+                .run(TIMEOUT.multipliedBy(2), "", List.of("sh", "-ec", script.formatted(values)))
                 .orFail();
     }
 
@@ -99,7 +99,7 @@ final class AddonCluster implements AutoCloseable {
     }
 
     void await(Runnable assertion) {
-        within(PATIENCE, () -> {
+        within(TIMEOUT, () -> {
             assertion.run();
             return true;
         });

@@ -34,7 +34,7 @@ import tools.jackson.databind.JsonNode;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class MonitoringAddon {
-    private static final Duration PATIENCE = Duration.ofMinutes(10);
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
     private static final Pattern PARTS = Pattern.compile(
             "(prometheusOperator|prometheus|kubeStateMetrics|kubernetesControlPlane|kubePrometheus)-.*");
 
@@ -81,7 +81,7 @@ class MonitoringAddon {
                 .run("./nakhoda", "monitoring", "--nodes")
                 .orFail();
         kubectl.withInput(own, "-n", "monitoring", "apply", "-f", "-").orFail();
-        within(PATIENCE, () -> assertThat(prometheus.targets())
+        within(TIMEOUT, () -> assertThat(prometheus.targets())
                 .extracting(target -> target.at("/labels/job").asString())
                 .contains(
                         "apiserver",
@@ -152,7 +152,7 @@ class MonitoringAddon {
         List<Dashboards.Panel> all = Dashboards.panels(manifests.resolve("grafana-dashboardDefinitions.yaml"));
         List<Dashboards.Panel> empty = new ArrayList<>(all);
         try {
-            within(PATIENCE, () -> {
+            within(TIMEOUT, () -> {
                 empty.removeIf(panel -> panel.queries().stream().anyMatch(prometheus::hasData));
                 return assertThat(empty)
                         .filteredOn(panel -> !panel.queries().stream().allMatch(NOT_OURS.asPredicate()))
@@ -185,7 +185,7 @@ class MonitoringAddon {
         System.out.printf(
                 "%d targets, %d rules, active alerts: %s%n",
                 prometheus.targets().size(), rules.size(), prometheus.activeAlerts());
-        within(PATIENCE, () -> assertThat(prometheus.activeAlerts()).isSubsetOf(EXPECTED_ALERTS));
+        within(TIMEOUT, () -> assertThat(prometheus.activeAlerts()).isSubsetOf(EXPECTED_ALERTS));
     }
 
     /** Provoking these alerts would take hours, or another release. */
@@ -213,6 +213,6 @@ class MonitoringAddon {
                 metadata: {name: v1.missing.example.com}
                 spec: {group: missing.example.com, version: v1, groupPriorityMinimum: 100, versionPriority: 1, insecureSkipTLSVerify: true, service: {namespace: default, name: missing}}
                 """);
-        within(PATIENCE, () -> assertThat(prometheus.activeAlerts()).contains("KubeAggregatedAPIDown"));
+        within(TIMEOUT, () -> assertThat(prometheus.activeAlerts()).contains("KubeAggregatedAPIDown"));
     }
 }
